@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/format/json_view.h"
@@ -16,15 +17,13 @@ namespace {
 using ledger::MemberDifference;
 using ledger::proto::Member;
 
-bool is_kind(const boost::json::object& organisation, std::string_view wanted) {
-  return std::ranges::any_of(array_at(organisation, "kinds"), [&](const boost::json::value& kind) {
-    return kind.is_string() && kind.get_string() == wanted;
-  });
+bool is_kind(api::OrgState organisation, std::string_view wanted) {
+  return std::ranges::any_of(organisation.kinds(), [&](const auto& kind) { return kind.text == wanted; });
 }
 
 bool is_active_regulator(Names& names, const std::string& oid) {
-  const auto organisation = names.fields("org/" + oid);
-  return organisation && text_at(*organisation, "status") == "active" && is_kind(*organisation, "regulator");
+  const auto organisation = api::as<api::OrgState>(names.fields("org/" + oid));
+  return organisation && organisation->status() == "active" && is_kind(*organisation, "regulator");
 }
 
 // Whether its agreement counts among those of the voters that are asked for.
@@ -35,10 +34,6 @@ bool may_help(const Council::Voter& voter, const Demand& demand) {
 
 bool council_has(const Council& council, ledger::Feature feature) {
   return has_feature(ledger::rules_of(council.members), feature);
-}
-
-std::string named(const boost::json::value& value) {
-  return value.is_string() ? std::string(value.get_string()) : std::string();
 }
 
 }  // namespace
@@ -62,33 +57,33 @@ bool contains(const std::vector<std::string>& list, const std::string& oid) {
 
 Result<Council> Council::now(Names& names) {
   CIRCULA_TRY(auto members, names.subject("config/voters"));
-  CIRCULA_TRY(auto parameters, names.fields("config/parameters"));
-  CIRCULA_TRY(auto chain, names.fields("config/chain"));
+  CIRCULA_TRY(auto parameters, api::as<api::Parameters>(names.fields("config/parameters")));
+  CIRCULA_TRY(auto chain, api::as<api::ChainState>(names.fields("config/chain")));
   Council council;
   CIRCULA_TRY(ledger::message_from_json(object_at(members, "fields"), council.members));
   council.members_version = number_at(members, "version");
   for (const Member& member : council.members.members()) {
     if (!ledger::votes(member)) continue;
-    CIRCULA_TRY(const auto organisation, names.fields("org/" + member.oid()));
+    CIRCULA_TRY(const auto organisation, api::as<api::OrgState>(names.fields("org/" + member.oid())));
     const bool is_exchange = is_kind(organisation, "exchange");
     council.voters.push_back(
         {member.node_id(), member.oid(), is_exchange,
-         text_at(organisation, "status") == "active" &&
+         organisation.status() == "active" &&
              (is_exchange || is_kind(organisation, "bank") || is_kind(organisation, "node_operator"))});
   }
-  for (const boost::json::value& regulator : array_at(chain, "regulators")) {
-    if (is_active_regulator(names, named(regulator))) council.vetoers.push_back(named(regulator));
+  for (const std::string& regulator : chain.regulators()) {
+    if (is_active_regulator(names, regulator)) council.vetoers.push_back(regulator);
   }
   council.is_exchange = [&names](const std::string& oid) {
-    const auto organisation = names.fields("org/" + oid);
+    const auto organisation = api::as<api::OrgState>(names.fields("org/" + oid));
     return organisation && is_kind(*organisation, "exchange");
   };
-  council.finality_extra = static_cast<std::uint32_t>(number_at(parameters, "finality_extra"));
-  council.veto_window_ms = number_at(parameters, "veto_window_ms");
-  council.open_ms = number_at(parameters, "record_lifetime_max_ms");
+  council.finality_extra = static_cast<std::uint32_t>(parameters.finality_extra());
+  council.veto_window_ms = parameters.veto_window_ms();
+  council.open_ms = parameters.record_lifetime_max_ms();
   // Ledger time stands still while nothing is ordered.
   council.time_ms = names.time_ms();
-  if (text_at(chain, "clock") == "wall") council.time_ms = std::max(council.time_ms, node::wall_ms());
+  if (chain.clock() == "wall") council.time_ms = std::max(council.time_ms, node::wall_ms());
   return council;
 }
 

@@ -13,6 +13,7 @@
 #include "cli/summaries/proposing_record.h"
 #include "cli/summaries/telling.h"
 #include "client/files/local_file.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/try.h"
@@ -43,7 +44,7 @@ struct Session {
 Result<int> in_session(Shell& shell, const std::function<Result<int>(const Session&)>& work) {
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   CIRCULA_TRY(auto home, shell.home());
-  CIRCULA_TRY(auto status, client.get("/v1/status"));
+  CIRCULA_TRY(auto status, api::as<api::Status>(client.get("/v1/status")));
   Names names(client, home);
   CIRCULA_TRY(auto council, Council::now(names));
   std::vector<std::string> strangers;
@@ -52,8 +53,7 @@ Result<int> in_session(Shell& shell, const std::function<Result<int>(const Sessi
     if (text == oid) add_once(strangers, oid);
     return text;
   };
-  return work({shell, client, home, names, council, name, strangers,
-               number_at(object_at(status, "rules"), "in_force")});
+  return work({shell, client, home, names, council, name, strangers, status.rules().in_force()});
 }
 
 // Whom only the node knows: their names are their own choice, and stand apart from what is signed.
@@ -61,10 +61,9 @@ std::string strangers_rows(const Session& session, const std::string& shown) {
   std::string rows;
   for (const std::string& oid : session.strangers) {
     if (shown.find(oid) == std::string::npos) continue;
-    const auto organisation = session.names.fields("org/" + oid);
+    const auto organisation = api::as<api::OrgState>(session.names.fields("org/" + oid));
     if (!organisation) continue;
-    rows += tr("{} has the self-declared name {}\n", oid,
-               quoted_text(text_at(object_at(*organisation, "profile"), "name")));
+    rows += tr("{} has the self-declared name {}\n", oid, quoted_text(organisation->profile().name()));
   }
   return rows;
 }
@@ -100,11 +99,11 @@ Result<std::vector<std::string>> signers_of(const Session& session, const Argume
 }
 
 // Officers do not sign what the node would refuse.
-Result<void> check_forecast(const boost::json::object& dry_run) {
-  const auto code = ledger::code_from_name(text_at(dry_run, "code"));
+Result<void> check_forecast(api::DryRunRecordsItem dry_run) {
+  const auto code = ledger::code_from_name(dry_run.code());
   if (!code || *code == Code::E_OK) return {};
   UserMessage detail = node::detail_at(dry_run);
-  const std::string field = text_at(dry_run, "field");
+  const std::string field = dry_run.field();
   const auto advise = [&](const UserMessage& advice) { detail = detail.followed_by(advice); };
   if (field.ends_with(".successor")) advise("specify the successor with --successor");
   if (field == "author") advise("select an eligible member's home with --ctx or --home");

@@ -6,6 +6,7 @@
 #include "cli/consortium/member_plan.h"
 #include "cli/summaries/proposing_record.h"
 #include "client/drafts/drafting.h"
+#include "client/nodes/responses.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
@@ -62,12 +63,11 @@ Result<void> add_decisions(NodeClient& client, const std::string& kind, const Co
   // A program of before rules 2 knows no such subjects.
   if (!list && list.error().code == Code::E_REQUEST && kind == "resolution") return {};
   if (!list) return list.error();
-  for (const boost::json::value& item : *list) {
-    const boost::json::object& row = object_in(item);
+  for (const api::ListedSubject row : *list) {
     State state;
     CIRCULA_TRY(ledger::message_from_json(object_at(row, "fields"), state));
     Decision& decision = decisions.emplace_back();
-    const std::string key = text_at(row, "subject");
+    const std::string key = row.subject();
     decision.id = key.substr(key.find('/') + 1);
     decision.status = status_of(state.status(), state.proposed_at_ms(), council);
     decision.why = UserMessage(quoted_text(state.reason()));
@@ -95,14 +95,13 @@ Result<boost::json::object> try_to_enact(NodeClient& client, Names& names, const
                                          const Decision& decision) {
   constexpr std::uint32_t kGovern = 37;
   constexpr std::uint64_t kHourMs = 3'600'000;
-  CIRCULA_TRY(auto status, client.get("/v1/status"));
-  auto chain = crypto::fixed_from_hex<Digest>(text_at(status, "chain_id"), "chain id");
+  CIRCULA_TRY(auto status, api::as<api::Status>(client.get("/v1/status")));
+  auto chain = crypto::fixed_from_hex<Digest>(status.chain_id(), "chain id");
   if (!chain) return error(Code::E_FORMAT, "the node returned no valid chain id");
-  CIRCULA_TRY(auto proposer, names.fields("org/" + decision.proposed_by));
+  CIRCULA_TRY(auto proposer, api::as<api::OrgState>(names.fields("org/" + decision.proposed_by)));
   std::string officer;
-  for (const boost::json::value& key : array_at(proposer, "officers")) {
-    if (officer.empty() || number_at(object_in(key), "not_after_s") == 0)
-      officer = text_at(object_in(key), "public_key");
+  for (const auto& key : proposer.officers()) {
+    if (officer.empty() || key.not_after_s() == 0) officer = key.public_key();
   }
   const auto author = crypto::fixed_from_hex<PublicKey>(officer, "officer");
   if (!author) return error(Code::E_FORMAT, UserMessage("{} has no officer key", decision.proposed_by));
@@ -187,11 +186,10 @@ Result<void> read_proposal(NodeClient& client, const Council& council, const Nam
 Result<void> look_whether_outdated(NodeClient& client, Names& names, const Council& council,
                                    Decision& decision) {
   if (!decision.is_open()) return {};
-  CIRCULA_TRY(auto tried, try_to_enact(client, names, council, decision));
-  const auto code = ledger::code_from_name(text_at(tried, "code"));
+  CIRCULA_TRY(auto tried, api::as<api::DryRunRecordsItem>(try_to_enact(client, names, council, decision)));
+  const auto code = ledger::code_from_name(tried.code());
   // Other fields are those of the record that was tried, whose author may have no say any more.
-  if (code == Code::E_QUORUM || code == Code::E_TOO_SOON ||
-      !text_at(tried, "field").ends_with("enact.decision"))
+  if (code == Code::E_QUORUM || code == Code::E_TOO_SOON || !tried.field().ends_with("enact.decision"))
     return {};
   decision.status = Status::kOutdated;
   decision.why = node::detail_at(tried);
@@ -199,14 +197,14 @@ Result<void> look_whether_outdated(NodeClient& client, Names& names, const Counc
 }
 
 Result<std::string> active_stops_text(NodeClient& client, std::uint64_t time_ms) {
-  const auto subject = client.get("/v1/subjects/config/stops");
+  const auto subject = api::as<api::ListedSubject>(client.get("/v1/subjects/config/stops"));
   if (!subject && subject.error().code == Code::E_NOT_FOUND) return std::string();
   if (!subject) return subject.error();
   std::string text;
-  for (const boost::json::value& item : array_at(object_at(*subject, "fields"), "stops")) {
+  for (const auto& item : subject->fields<api::Stops>().stops()) {
     proto::Proposal proposal;
-    proposal.mutable_stop()->set_type(static_cast<std::uint32_t>(number_at(object_in(item), "type")));
-    proposal.mutable_stop()->set_until_ms(number_at(object_in(item), "until_ms"));
+    proposal.mutable_stop()->set_type(static_cast<std::uint32_t>(item.type()));
+    proposal.mutable_stop()->set_until_ms(item.until_ms());
     if (time_ms < proposal.stop().until_ms())
       text += tr("Emergency stop in force: {}\n", decision_text(proposal, std::identity()).change);
   }

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "cli/shell/terminal.h"
+#include "client/nodes/responses.h"
 
 namespace circula::cli {
 
@@ -13,11 +14,11 @@ namespace circula::cli {
 [[nodiscard]] std::string status_row(const std::string& label, const std::string& text);
 
 // The chain in one sentence: how many more failures are survived, or what to do now.
-[[nodiscard]] std::string summary_text(Terminal& terminal, const boost::json::object& status);
+[[nodiscard]] std::string summary_text(Terminal& terminal, api::Status status);
 // Each with what mends it; empty when nothing is wrong.
-[[nodiscard]] std::string findings_text(Terminal& terminal, const boost::json::object& status);
+[[nodiscard]] std::string findings_text(Terminal& terminal, api::Status status);
 // One line: how many more failures are survived.
-[[nodiscard]] std::string survives_text(const boost::json::object& status);
-[[nodiscard]] bool does_not_count(const boost::json::object& status, std::uint64_t node);
+[[nodiscard]] std::string survives_text(api::Status status);
+[[nodiscard]] bool does_not_count(api::Status status, std::uint64_t node);
 
 }  // namespace circula::cli

@@ -4,21 +4,21 @@
 #include <boost/json.hpp>
 
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 
 namespace circula::cli {
 
-std::map<std::uint64_t, NodeProgram> node_programs(const boost::json::object& status) {
-  const boost::json::array& nodes = array_at(status, "nodes");
-  const bool is_guest = text_at(status, "role") == "guest";  // only its host talks to it
+std::map<std::uint64_t, NodeProgram> node_programs(api::Status status) {
+  const auto nodes = status.nodes();
+  const bool is_guest = status.role() == "guest";  // only its host talks to it
   std::uint64_t newest = 0;
-  for (const boost::json::value& node : nodes) newest = std::max(newest, number_at(object_in(node), "rules"));
+  for (const auto& node : nodes) newest = std::max(newest, node.rules());
   std::map<std::uint64_t, NodeProgram> programs;
-  for (const boost::json::value& item : nodes) {
-    const boost::json::object& node = object_in(item);
-    NodeProgram& program = programs[number_at(node, "node_id")];
-    const std::string version = text_at(node, "program");
+  for (const auto& node : nodes) {
+    NodeProgram& program = programs[node.node_id()];
+    const std::string version = node.program();
     if (version.empty() && is_guest) {
       program.text = tr("not visible to a guest");
       continue;
@@ -27,8 +27,8 @@ std::map<std::uint64_t, NodeProgram> node_programs(const boost::json::object& st
       program.text = tr("unknown (offline)");
       continue;
     }
-    program.text = tr("{}, supports rules {}", shown_sentence(version), text_at(node, "rules"));
-    program.is_behind = number_at(node, "rules") < newest;
+    program.text = tr("{}, supports rules {}", shown_sentence(version), node.rules());
+    program.is_behind = node.rules() < newest;
   }
   return programs;
 }

@@ -6,6 +6,8 @@
 #include <map>
 #include <string>
 
+#include "client/nodes/responses.h"
+
 namespace circula::cli {
 
 struct NodeProgram {
@@ -14,6 +16,6 @@ struct NodeProgram {
 };
 
 // By node id, out of an answer of /v1/status.
-[[nodiscard]] std::map<std::uint64_t, NodeProgram> node_programs(const boost::json::object& status);
+[[nodiscard]] std::map<std::uint64_t, NodeProgram> node_programs(api::Status status);
 
 }  // namespace circula::cli

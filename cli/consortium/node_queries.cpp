@@ -12,6 +12,7 @@
 #include "cli/shell/time_option.h"
 #include "cli/submit/quiet_submission.h"
 #include "client/files/local_file.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
@@ -23,7 +24,7 @@ namespace circula::cli {
 namespace {
 
 // Nodes with the same program share a line, those that are behind at the end.
-std::string programs_text(Terminal& terminal, const boost::json::object& status) {
+std::string programs_text(Terminal& terminal, api::Status status) {
   std::map<std::pair<bool, std::string>, std::string> nodes;
   for (const auto& [id, program] : node_programs(status)) {
     std::string& listed = nodes[{program.is_behind, program.text}];
@@ -40,26 +41,23 @@ std::string programs_text(Terminal& terminal, const boost::json::object& status)
 }
 
 // How many there are and how they do. A guest sees only the node that invited it.
-std::string others_text(Terminal& terminal, const boost::json::object& status) {
-  if (text_at(status, "role") == "guest")
-    return status_row(tr("voters"),
-                      tr("{}; query the inviting node for their status", text_at(status, "voters")));
-  return status_row(tr("voters"), tr("{} of {} up, finality needs {}", text_at(status, "voters_up"),
-                                     text_at(status, "voters"), text_at(status, "finality_quorum"))) +
-         status_row(tr("learners"),
-                    tr("{} of {} up", text_at(status, "learners_up"), text_at(status, "learners"))) +
-         (status.contains("summary") ? "" : survives_text(status)) + programs_text(terminal, status);
+std::string others_text(Terminal& terminal, api::Status status) {
+  if (status.role() == "guest")
+    return status_row(tr("voters"), tr("{}; query the inviting node for their status", status.voters()));
+  return status_row(tr("voters"), tr("{} of {} up, finality needs {}", status.voters_up(), status.voters(),
+                                     status.finality_quorum())) +
+         status_row(tr("learners"), tr("{} of {} up", status.learners_up(), status.learners())) +
+         programs_text(terminal, status);
 }
 
 // The organisations that run the voters, each with its nodes.
 Result<std::string> operators_text(NodeClient& client) {
-  CIRCULA_TRY(const auto answer, client.get("/v1/nodes"));
+  CIRCULA_TRY(const auto answer, api::as<api::Nodes>(client.get("/v1/nodes")));
   std::map<std::pair<std::string, std::string>, std::string> nodes;
-  for (const boost::json::value& item : array_at(answer, "nodes")) {
-    const boost::json::object& node = object_in(item);
-    if (text_at(node, "role") != "voter") continue;
-    std::string& listed = nodes[{text_at(node, "name"), text_at(node, "oid")}];
-    listed += (listed.empty() ? "" : ", ") + text_at(node, "node_id");
+  for (const auto& node : answer.nodes()) {
+    if (node.role() != "voter") continue;
+    std::string& listed = nodes[{node.name(), node.oid()}];
+    listed += (listed.empty() ? "" : ", ") + std::to_string(node.node_id());
   }
   std::string text;
   for (const auto& [owner, listed] : nodes) {
@@ -70,36 +68,31 @@ Result<std::string> operators_text(NodeClient& client) {
   return text;
 }
 
-std::string status_text(Terminal& terminal, const boost::json::object& status) {
-  const std::string of_itself = does_not_count(status, number_at(status, "node"))
-                                    ? tr("{} excluded from the quorum", terminal.bad())
-                                    : "";
-  const bool ready = flag_at(status, "ready");
-  const std::string role = text_at(status, "role");
+std::string status_text(Terminal& terminal, api::Status status) {
+  const std::string of_itself =
+      does_not_count(status, status.node()) ? tr("{} excluded from the quorum", terminal.bad()) : "";
+  const bool ready = status.ready();
+  const auto role = status.role();
   // Who follows need not see the voters.
-  const bool quorum = role == "learner" || role == "guest" ||
-                      number_at(status, "voters_up") >= number_at(status, "finality_quorum");
-  std::string text = summary_text(terminal, status) +
-                     (!of_itself.empty() ? of_itself
-                      : ready && quorum  ? terminal.good() + tr(" ready")
-                                         : terminal.bad() + tr(" not ready")) +
-                     tr("  node {} ({})  {}  Raft term {}\n", text_at(status, "node"), role,
-                        (number_at(status, "leader") == 0 ? tr("no leader")
-                                                          : tr("leader: node {}", text_at(status, "leader"))),
-                        text_at(status, "term"));
+  const bool quorum = role == "learner" || role == "guest" || status.voters_up() >= status.finality_quorum();
+  std::string text =
+      summary_text(terminal, status) +
+      (!of_itself.empty() ? of_itself
+       : ready && quorum  ? terminal.good() + tr(" ready")
+                          : terminal.bad() + tr(" not ready")) +
+      tr("  node {} ({})  {}  Raft term {}\n", status.node(), role.text,
+         (status.leader() == 0 ? tr("no leader") : tr("leader: node {}", status.leader())), status.term());
   text += findings_text(terminal, status);
-  text += status_row(tr("origin"), text_at(status, "origin"));
-  if (flag_at(status, "rehearsal")) text += status_row("", tr("REHEARSAL: for testing only"));
-  text += status_row(tr("fingerprint"), text_at(status, "fingerprint"));
-  text += status_row(tr("clock"),
-                     tr("{}, ledger time {}", text_at(status, "clock"), text_at(status, "ledger_time")));
+  text += status_row(tr("origin"), status.origin());
+  if (status.rehearsal()) text += status_row("", tr("REHEARSAL: for testing only"));
+  text += status_row(tr("fingerprint"), status.fingerprint());
+  text += status_row(tr("clock"), tr("{}, ledger time {}", status.clock().text, status.ledger_time()));
   text += others_text(terminal, status);
-  const auto& checkpoint = object_at(status, "checkpoint");
-  text += status_row(tr("height"), tr("{} (log entries: {})", text_at(status, "executed_height"),
-                                      text_at(status, "log_size"))) +
-          status_row(tr("final"), tr("up to block {} (log entries: {})", text_at(checkpoint, "height"),
-                                     text_at(checkpoint, "size")));
-  text += status_row(tr("durability"), text_at(status, "durability"));
+  const auto checkpoint = status.checkpoint();
+  text +=
+      status_row(tr("height"), tr("{} (log entries: {})", status.executed_height(), status.log_size())) +
+      status_row(tr("final"), tr("up to block {} (log entries: {})", checkpoint.height(), checkpoint.size()));
+  text += status_row(tr("durability"), status.durability());
   for (const auto& [key, label] :
        {std::pair("not_ready", tr("not ready")), std::pair("why_in_doubt", tr("unconfirmed")),
         std::pair("why_not_final", tr("not final")), std::pair("why_not_leader", tr("not leader"))}) {
@@ -111,12 +104,12 @@ std::string status_text(Terminal& terminal, const boost::json::object& status) {
 
 Result<int> status(Shell& shell, const Arguments&) {
   CIRCULA_TRY(auto client, NodeClient::make(shell));
-  CIRCULA_TRY(auto answer, client.get("/v1/status"));
+  CIRCULA_TRY(auto answer, api::as<api::Status>(client.get("/v1/status")));
   std::string text = status_text(shell.terminal(), answer);
   // A node that cannot serve the ledger must still report its health.
-  if (!shell.json() && flag_at(answer, "ready")) {
+  if (!shell.json() && answer.ready()) {
     if (const auto operators = operators_text(client)) text += *operators;
-    if (const auto stops = active_stops_text(client, number_at(answer, "ledger_time_ms"))) text += *stops;
+    if (const auto stops = active_stops_text(client, answer.ledger_time_ms())) text += *stops;
   }
   shell.answer("status", answer, text);
   return 0;
@@ -124,10 +117,9 @@ Result<int> status(Shell& shell, const Arguments&) {
 
 Result<int> clock(Shell& shell, const Arguments&) {
   CIRCULA_TRY(auto client, NodeClient::make(shell));
-  CIRCULA_TRY(auto answer, client.get("/v1/clock"));
-  const std::string text =
-      tr("{}  {} clock, {} profile, height {}\n", text_at(answer, "ledger_time"), text_at(answer, "clock"),
-         text_at(answer, "profile"), text_at(answer, "height"));
+  CIRCULA_TRY(auto answer, api::as<api::LedgerTime>(client.get("/v1/clock")));
+  const std::string text = tr("{}  {} clock, {} profile, height {}\n", answer.ledger_time(),
+                              answer.clock().text, answer.profile().text, answer.height());
   shell.answer("clock", answer, text);
   return 0;
 }
@@ -135,13 +127,13 @@ Result<int> clock(Shell& shell, const Arguments&) {
 Result<int> advance(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto home, shell.home());
   CIRCULA_TRY(auto client, NodeClient::make(shell));
-  CIRCULA_TRY(auto now, client.get("/v1/clock"));
-  if (text_at(now, "clock") != "scripted") {
+  CIRCULA_TRY(auto now, api::as<api::LedgerTime>(client.get("/v1/clock")));
+  if (now.clock() != "scripted") {
     return error(Code::E_TYPE, "this chain uses a wall clock; only a scripted clock can be advanced");
   }
   CIRCULA_TRY(at_most_one(arguments, {"--to", "--by"}));
   CIRCULA_TRY(auto by, parse_duration_ms(arguments.text("by")));
-  std::uint64_t at_ms = number_at(now, "ledger_time_ms");
+  std::uint64_t at_ms = now.ledger_time_ms();
   std::uint64_t to_ms = at_ms + by;
   if (arguments.has("to")) {
     CIRCULA_TRY(auto time, time_option(arguments, "to"));
@@ -167,13 +159,12 @@ Result<int> advance(Shell& shell, const Arguments& arguments) {
 
 Result<int> rejections(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto client, operator_client(shell, arguments));
-  CIRCULA_TRY(auto answer, client.get("/v1/rejections"));
+  CIRCULA_TRY(auto answer, api::as<api::Rejections>(client.get("/v1/rejections")));
   std::string text;
-  for (const boost::json::value& item : array_at(answer, "rejections")) {
-    const boost::json::object& row = object_in(item);
-    const std::string field = text_at(row, "field").empty() ? "" : " (" + text_at(row, "field") + ")";
-    text += text_at(row, "wall") + "  " + text_at(row, "code") + "  " +
-            shown_sentence(translated(node::detail_at(row)) + field) + "\n";
+  for (const auto& row : answer.rejections()) {
+    const std::string field = row.field().empty() ? "" : " (" + row.field() + ")";
+    text += row.wall() + "  " + row.code() + "  " + shown_sentence(translated(node::detail_at(row)) + field) +
+            "\n";
   }
   if (text.empty()) text = tr("The node has refused no records since it started.\n");
   shell.answer("rejections", answer, text);
@@ -193,12 +184,10 @@ Result<int> evidence(Shell& shell, const Arguments& arguments) {
     return 0;
   }
   if (arguments.has("output")) return error(Code::E_USAGE, "-o requires the ID of the evidence to save");
-  CIRCULA_TRY(auto answer, client.get("/v1/evidence"));
+  CIRCULA_TRY(auto answer, api::as<api::HeldEvidence>(client.get("/v1/evidence")));
   std::string text;
-  for (const boost::json::value& item : array_at(answer, "evidence")) {
-    const boost::json::object& row = object_in(item);
-    text += text_at(row, "id") + tr("  node {}  ", text_at(row, "signer")) +
-            translated_report(text_at(row, "reason")) + "\n";
+  for (const auto& row : answer.evidence()) {
+    text += row.id() + tr("  node {}  ", row.signer()) + translated_report(row.reason()) + "\n";
   }
   if (text.empty()) text = tr("The node has no evidence of misconduct.\n");
   shell.answer("evidence", answer, text);

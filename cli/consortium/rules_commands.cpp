@@ -8,6 +8,7 @@
 #include "cli/shell/time_option.h"
 #include "cli/submit/rules_submission.h"
 #include "client/files/local_file.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -19,8 +20,8 @@
 namespace circula::cli {
 namespace {
 
-Result<void> check_next_rules(const boost::json::object& status, std::uint64_t number) {
-  const std::uint64_t in_force = number_at(object_at(status, "rules"), "in_force");
+Result<void> check_next_rules(api::Status status, std::uint64_t number) {
+  const std::uint64_t in_force = status.rules().in_force();
   if (number <= in_force)
     return error(
         Code::E_STATE,
@@ -32,14 +33,13 @@ Result<void> check_next_rules(const boost::json::object& status, std::uint64_t n
 }
 
 // When they begin. The chain gives everybody some time to get ready, and nodes take no plan for a later month.
-Result<std::uint64_t> begin_of_rules(NodeClient& client, const boost::json::object& status,
+Result<std::uint64_t> begin_of_rules(NodeClient& client, api::Status status,
                                      std::optional<std::int64_t> from_s) {
   CIRCULA_TRY(auto parameters, client.get("/v1/subjects/config/parameters"));
   const boost::json::object fields = object_at(parameters, "fields");
-  const std::uint64_t ledger_ms = number_at(status, "ledger_time_ms");
+  const std::uint64_t ledger_ms = status.ledger_time_ms();
   // Ledger time stands still while nothing is ordered.
-  const std::uint64_t now_ms =
-      text_at(status, "clock") == "wall" ? std::max(ledger_ms, node::wall_ms()) : ledger_ms;
+  const std::uint64_t now_ms = status.clock() == "wall" ? std::max(ledger_ms, node::wall_ms()) : ledger_ms;
   const std::uint64_t lead_ms = number_at(fields, "activation_lead_ms");
   const std::uint64_t earliest_ms = lead_ms == 0 ? ledger_ms : now_ms + lead_ms;
   if (!from_s) return earliest_ms;
@@ -61,9 +61,9 @@ Result<int> plan_rules(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto from, time_option(arguments, "from"));
   if (from < 0) return error(Code::E_USAGE, "--from must not be before 1970 (UTC)");
   CIRCULA_TRY(auto client, NodeClient::make(shell));
-  CIRCULA_TRY(auto status, client.get("/v1/status"));
+  CIRCULA_TRY(auto status, api::as<api::Status>(client.get("/v1/status")));
   CIRCULA_TRY(check_next_rules(status, number));
-  auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(status, "chain_id"), "chain id");
+  auto chain = crypto::fixed_from_hex<crypto::Digest>(status.chain_id(), "chain id");
   if (!chain)
     return error(Code::E_FORMAT,
                  UserMessage("the node returned no valid chain id: {}", chain.error().detail));

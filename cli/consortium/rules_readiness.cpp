@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "ledger/format/genesis.h"
@@ -19,29 +20,27 @@ std::string first_release_of_rules(std::uint64_t number) {
   return kFirstReleases[number - 1];
 }
 
-Result<void> check_rules_available(const boost::json::object& status, std::uint64_t number) {
+Result<void> check_rules_available(api::Status status, std::uint64_t number) {
   if (number > ledger::kNewestRules)
     return error(Code::E_FORMAT_VERSION,
                  UserMessage("this binary supports up to rules {}; install a version that supports rules {}",
                              ledger::kNewestRules, number));
-  if (!ledger::are_production_rules(number) && !flag_at(status, "rehearsal"))
+  if (!ledger::are_production_rules(number) && !status.rehearsal())
     return error(Code::E_STATE, ledger::unapproved_rules_text(number));
   return {};
 }
 
-boost::json::array nodes_not_ready(const boost::json::object& status,
-                                   const ledger::proto::RulesInForce& rules) {
+boost::json::array nodes_not_ready(api::Status status, const ledger::proto::RulesInForce& rules) {
   boost::json::array rows;
-  for (const boost::json::value& item : array_at(status, "nodes")) {
-    const boost::json::object& node = object_in(item);
-    if (number_at(node, "rules") >= rules.number()) continue;
+  for (const auto& node : status.nodes()) {
+    if (node.rules() >= rules.number()) continue;
     const std::string what =
-        !flag_at(node, "up")
+        !node.up()
             ? fmt::format("is down: install circula {} or newer before restarting it", rules.program())
             : fmt::format(
                   "runs an outdated version: it will stop with exit code 9 and need circula {} or newer",
                   rules.program());
-    rows.push_back(boost::json::object{{"node_id", number_at(node, "node_id")}, {"what", what}});
+    rows.push_back(boost::json::object{{"node_id", node.node_id()}, {"what", what}});
   }
   return rows;
 }

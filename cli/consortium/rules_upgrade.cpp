@@ -12,6 +12,7 @@
 #include "cli/shell/time_option.h"
 #include "cli/submit/quiet_submission.h"
 #include "client/files/local_file.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
@@ -54,19 +55,19 @@ class UpgradeStep {
         path_(fmt::format("{}/rules-{}.json", request.directory, versions.to)) {}
 
   // `pending` is the upgrade that the node already has, if any.
-  UpgradeProgress run(const boost::json::object& pending) {
+  UpgradeProgress run(api::RulesAgreed pending) {
     CIRCULA_TRY(warn_of_recoveries());
-    const std::uint64_t pending_from_ms = number_at(pending, "from_ms");
+    const std::uint64_t pending_from_ms = pending.from_ms();
     const bool has_expired =
         !versions_.is_resolution() && now_ms() >= pending_from_ms + signers_.council.open_ms;
     if (!pending.empty() && !has_expired) {
-      if (number_at(pending, "number") > versions_.to)
+      if (pending.number() > versions_.to)
         return error(
             Code::E_STATE,
             UserMessage(
                 "rules {} are already scheduled; replace that plan with `circula rules plan {} --from TIME`",
-                number_at(pending, "number"), versions_.to));
-      versions_.to = static_cast<std::uint32_t>(number_at(pending, "number"));
+                pending.number(), versions_.to));
+      versions_.to = static_cast<std::uint32_t>(pending.number());
       return activate(pending_from_ms);
     }
 
@@ -103,11 +104,11 @@ class UpgradeStep {
   }
 
   Result<void> warn_of_recoveries() const {
-    CIRCULA_TRY(const auto status, request_.client.get("/v1/status"));
-    for (const boost::json::value& item : array_at(status, "findings")) {
-      if (text_at(object_in(item), "finding") != "key_recovery") continue;
+    CIRCULA_TRY(const auto status, api::as<api::Status>(request_.client.get("/v1/status")));
+    for (const auto& item : status.findings()) {
+      if (item.finding() != "key_recovery") continue;
       terminal().complain(tr("warning: the upgrade does not cancel this key recovery: {}\n",
-                             shown_sentence(translated(node::detail_at(object_in(item), "text")))));
+                             shown_sentence(translated(node::detail_at(item, "text")))));
     }
     return {};
   }
@@ -164,7 +165,7 @@ class UpgradeStep {
     for (const auto& officer : needed)
       (signers_.key_files.contains(officer.first) ? local : absent).insert(officer);
     if (!is_confirmed_ && (!local.empty() || absent.empty())) {
-      CIRCULA_TRY(const auto status, request_.client.get("/v1/status"));
+      CIRCULA_TRY(const auto status, api::as<api::Status>(request_.client.get("/v1/status")));
       CIRCULA_TRY(
           confirm(tr("Upgrade to rules {} from {}.\nThis is irreversible, and every node needs circula {} or "
                      "newer.\n",
@@ -229,8 +230,8 @@ class UpgradeStep {
                              versions_.to, ledger::format_time_ms(from_ms))};
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(request_.timeout_ms);
     while (true) {
-      CIRCULA_TRY(const auto rules, request_.client.get("/v1/rules"));
-      if (number_at(rules, "in_force") >= versions_.to) return std::nullopt;
+      CIRCULA_TRY(const auto rules, api::as<api::Rules>(request_.client.get("/v1/rules")));
+      if (rules.in_force() >= versions_.to) return std::nullopt;
       if (std::chrono::steady_clock::now() >= deadline)
         return error(Code::E_TIMEOUT, UserMessage("rules {} are approved but not yet in force; see `circula "
                                                   "rules` for the cause, then run this command again",
@@ -249,8 +250,8 @@ class UpgradeStep {
 
 Result<int> upgrade_to_target(const UpgradeRequest& request, std::uint64_t target) {
   while (true) {
-    CIRCULA_TRY(const auto rules, request.client.get("/v1/rules"));
-    const std::uint64_t in_force = std::max<std::uint64_t>(number_at(rules, "in_force"), 1);
+    CIRCULA_TRY(const auto rules, api::as<api::Rules>(request.client.get("/v1/rules")));
+    const std::uint64_t in_force = std::max<std::uint64_t>(rules.in_force(), 1);
     boost::json::object result{{"in_force", in_force}, {"target", target}};
     if (in_force >= target) {
       result["status"] = "complete";
@@ -258,11 +259,11 @@ Result<int> upgrade_to_target(const UpgradeRequest& request, std::uint64_t targe
       return 0;
     }
     CIRCULA_TRY(auto signers, UpgradeSigners::find(request.names, request.home));
-    CIRCULA_TRY(const auto parameters, request.names.fields("config/parameters"));
+    CIRCULA_TRY(const auto parameters, api::as<api::Parameters>(request.names.fields("config/parameters")));
     UpgradeVersions versions{static_cast<std::uint32_t>(in_force), static_cast<std::uint32_t>(target)};
     if (versions.is_resolution()) versions.to = versions.from + 1;
-    UpgradeStep step(request, versions, std::move(signers), number_at(parameters, "activation_lead_ms"));
-    CIRCULA_TRY(const auto pause, step.run(object_at(rules, "agreed")));
+    UpgradeStep step(request, versions, std::move(signers), parameters.activation_lead_ms());
+    CIRCULA_TRY(const auto pause, step.run(rules.agreed()));
     if (!pause) continue;
     result.insert(pause->fields.begin(), pause->fields.end());
     request.shell.answer("rules_upgrade", result, pause->text);
@@ -271,19 +272,18 @@ Result<int> upgrade_to_target(const UpgradeRequest& request, std::uint64_t targe
 }
 
 // Returns the chain's id.
-Result<Digest> check_upgrade_target(const boost::json::object& status, const Home& home,
-                                    std::uint64_t target) {
+Result<Digest> check_upgrade_target(api::Status status, const Home& home, std::uint64_t target) {
   CIRCULA_TRY(check_rules_available(status, target));
-  const boost::json::object& rules = object_at(status, "rules");
-  if (target < number_at(rules, "in_force"))
+  const auto rules = status.rules();
+  if (target < rules.in_force())
     return error(Code::E_STATE, UserMessage("the chain uses rules {} and cannot return to rules {}",
-                                            number_at(rules, "in_force"), target));
-  if (number_at(rules, "known") < target)
+                                            rules.in_force(), target));
+  if (rules.known() < target)
     return error(Code::E_STATE,
                  UserMessage("node {} does not support rules {}; install the new binary on all nodes first",
-                             text_at(status, "node"), target));
+                             status.node(), target));
   const auto chain_id = crypto::fixed_from_hex<Digest>(home.settings.chain_id);
-  if (chain_id && home.settings.chain_id == text_at(status, "chain_id")) return *chain_id;
+  if (chain_id && home.settings.chain_id == status.chain_id()) return *chain_id;
   return error(Code::E_CHAIN,
                "this home does not belong to the node's chain; select a member's home with --ctx or --home");
 }
@@ -298,8 +298,8 @@ Result<int> upgrade_rules(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto timeout_ms, parse_duration_ms(arguments.text("timeout", "2m")));
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(auto client, NodeClient::make(shell));
-  CIRCULA_TRY(const auto status, client.get("/v1/status"));
-  if (arguments.text("NUMBER").empty() && !flag_at(status, "rehearsal")) target = ledger::kProductionRules;
+  CIRCULA_TRY(const auto status, api::as<api::Status>(client.get("/v1/status")));
+  if (arguments.text("NUMBER").empty() && !status.rehearsal()) target = ledger::kProductionRules;
   CIRCULA_TRY(const auto chain_id, check_upgrade_target(status, home, target));
   Names names(client, home);
   std::vector<std::string> signers;
@@ -313,7 +313,7 @@ Result<int> upgrade_rules(Shell& shell, const Arguments& arguments) {
                             .names = names,
                             .home = home,
                             .chain_id = chain_id,
-                            .is_scripted = text_at(status, "clock") == "scripted",
+                            .is_scripted = status.clock() == "scripted",
                             .from_ms = static_cast<std::uint64_t>(from_s) * 1000,
                             .timeout_ms = timeout_ms,
                             .signers = signers,

@@ -14,6 +14,7 @@
 #include "cli/shell/time_option.h"
 #include "client/files/local_file.h"
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
 #include "client/text/web_files.h"
@@ -96,10 +97,10 @@ Result<std::vector<ClusterNode>> start_nodes(const Cluster& cluster, Outlives ou
 
 // Nodes of this directory that are members still. The chain may have others, which somebody else starts.
 Result<std::size_t> count_members(NodeClient& client, const Cluster& cluster) {
-  CIRCULA_TRY(auto voters, client.get("/v1/subjects/config/voters"));
+  CIRCULA_TRY(auto voters, api::as<api::ListedSubject>(client.get("/v1/subjects/config/voters")));
   std::size_t members = 0;
-  for (const boost::json::value& member : array_at(object_at(voters, "fields"), "members")) {
-    const std::uint64_t id = number_at(object_in(member), "node_id");
+  for (const auto& member : voters.fields<api::Configuration>().members()) {
+    const std::uint64_t id = member.node_id();
     members += std::ranges::find(cluster.nodes, id, &ClusterNode::id) != cluster.nodes.end() ? 1 : 0;
   }
   return members;
@@ -110,22 +111,21 @@ Result<std::size_t> count_members(NodeClient& client, const Cluster& cluster) {
 Result<bool> is_ready(Shell& shell, const Cluster& cluster, const ClusterNode& node) {
   auto client = NodeClient::make_for(shell, node.url());
   if (!client) return false;
-  auto status = client->get("/v1/status");
+  auto status = api::as<api::Status>(client->get("/v1/status"));
   if (!status) return false;
-  const std::string role = text_at(*status, "role");
+  const auto role = status->role();
   if (role == "left" || role == "leaving") return true;
   // Each node knows it of all others: it may be another one for which this one waits.
-  for (const boost::json::value& item : array_at(*status, "findings")) {
-    const boost::json::object& finding = object_in(item);
-    if (text_at(finding, "finding") == "disk_full")
+  for (const auto& finding : status->findings()) {
+    if (finding.finding() == "disk_full")
       return error(Code::E_DISK_FULL,
                    UserMessage("{} (storage.reserve_bytes in node.toml)", node::detail_at(finding, "text")));
   }
   // A learner need not know who leads: it pulls what is committed from anybody.
-  if (!flag_at(*status, "ready") || (role != "learner" && number_at(*status, "leader") == 0)) return false;
-  if (number_at(object_at(*status, "checkpoint"), "size") == 0) return false;
+  if (!status->ready() || (role != "learner" && status->leader() == 0)) return false;
+  if (status->checkpoint().size() == 0) return false;
   const auto members = count_members(*client, cluster);
-  return members && number_at(*status, "voters_up") + number_at(*status, "learners_up") >= *members;
+  return members && status->voters_up() + status->learners_up() >= *members;
 }
 
 // The leader's node id, when every node is ready and sees all others. E_CONNECT when one could not listen.
@@ -153,8 +153,8 @@ Result<std::uint64_t> wait_until_ready(Shell& shell, const Cluster& cluster, con
     std::this_thread::sleep_for(kPoll);
   }
   CIRCULA_TRY(auto client, NodeClient::make_for(shell, cluster.nodes.front().url()));
-  CIRCULA_TRY(auto status, client.get("/v1/status"));
-  return number_at(status, "leader");
+  CIRCULA_TRY(auto status, api::as<api::Status>(client.get("/v1/status")));
+  return status.leader();
 }
 
 // Names for the homes, of a market only for those that a small consortium has. The provider's is selected,

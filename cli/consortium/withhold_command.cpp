@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <map>
 
+#include "cli/records/text_fields.h"
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
 #include "client/files/local_file.h"
@@ -29,14 +30,6 @@ using TextsByField = std::map<std::string, std::string>;
 
 constexpr std::size_t kOrderReferenceBytesMax = 200;
 
-// The fields in which members write freely. All others hold ids and codes.
-constexpr std::string_view kFreeTextFields[] = {
-    "bank_name",   "beside_because", "business_contact", "category_name", "code",           "conditions",
-    "contact_url", "coverage",       "data_items",       "defect",        "description",    "ended_because",
-    "format",      "keywords",       "landing_page",     "legal_basis",   "lifted_because", "name",
-    "note",        "price_unit",     "reason",           "remarks",       "response",       "restrictions",
-    "sample_url",  "scenario",       "summary",          "terms_url",     "title",          "waived_because"};
-
 // The items of a list are numbered from 1: content.keywords.2.
 void add_free_texts(const boost::json::value& value, const std::string& path, std::string_view name,
                     TextsByField& found) {
@@ -46,7 +39,7 @@ void add_free_texts(const boost::json::value& value, const std::string& path, st
   } else if (const boost::json::array* items = value.if_array()) {
     for (std::size_t at = 0; at < items->size(); ++at)
       add_free_texts((*items)[at], fmt::format("{}.{}", path, at + 1), name, found);
-  } else if (value.is_string() && value != "" && std::ranges::count(kFreeTextFields, name) != 0) {
+  } else if (value.is_string() && value != "" && is_free_text(name)) {
     found[path] = value.get_string();
   }
 }

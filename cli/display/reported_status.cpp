@@ -3,6 +3,7 @@
 #include <set>
 
 #include "cli/display/subject_words.h"
+#include "client/nodes/responses.h"
 #include "client/text/date_text.h"
 #include "client/text/end_text.h"
 #include "client/text/language.h"
@@ -24,27 +25,27 @@ std::string unverified_rows(const std::vector<std::string>& sentences, std::size
 std::pair<char, std::string> reported_holders(Names& names, const std::string& id) {
   std::vector<std::string> holders;
   for (const char letter : {'H', 'U', 'O'}) {
-    const auto right = names.fields("right/" + id + "/" + letter);
+    const auto right = api::as<api::RightState>(names.fields("right/" + id + "/" + letter));
     if (!right) continue;
-    for (const boost::json::value& item : array_at(*right, "holders")) {
-      const boost::json::object& holder = object_in(item);
-      holders.push_back(names.described(text_at(holder, "oid")) + " " + share_text(number_at(holder, "ppm")));
+    for (const auto& holder : right->holders()) {
+      holders.push_back(names.described(holder.oid()) + " " + share_text(holder.ppm()));
     }
     if (!holders.empty()) return {letter, enumerated(holders)};
   }
   return {};
 }
 
-std::string reported_tenure(Names& names, const std::string& id, const boost::json::object& title) {
+std::string reported_tenure(Names& names, const std::string& id, api::TitleState title) {
   const auto [letter, holders] = reported_holders(names, id);
   if (holders.empty()) return tr("This title has no holder yet.");
-  if (flag_at(title, "lapsed")) return tr("This title has LAPSED. It was last held by {}.", holders);
-  const auto subject = names.fields((id.starts_with("pd-") ? "product/" : "asset/") + id);
+  if (title.lapsed()) return tr("This title has LAPSED. It was last held by {}.", holders);
+  const auto subject =
+      api::as<api::AssetState>(names.fields((id.starts_with("pd-") ? "product/" : "asset/") + id));
   if (!subject) return with_label(tr("Holders"), holders);
-  if (text_at(*subject, "status") == "revoked")
+  if (subject->status() == "revoked")
     return tr("This title is no longer in force. It was last held by {}.", holders);
   return tr("{}: held by {} until {}.", right_heading(letter), holders,
-            date_text(last_valid_text(signed_at(*subject, "valid_to_s"))));
+            date_text(last_valid_text(subject->valid_to_s())));
 }
 
 // Silence would mean that nothing is frozen.
@@ -63,11 +64,11 @@ Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id
   std::set<std::string> listed;
   for (const std::string& digest : digests) {
     if (digest.empty()) continue;
-    const auto data = names.fields("data/" + digest);
+    const auto data = api::as<api::DataState>(names.fields("data/" + digest));
     if (!data && data.error().code != Code::E_NOT_FOUND) return data.error();
     if (!data) continue;  // nothing has been published yet
-    for (const boost::json::value& asset : array_at(*data, "assets")) {
-      if (asset.is_string()) listed.emplace(asset.get_string());
+    for (const std::string& asset : data->assets()) {
+      listed.emplace(asset);
     }
   }
   CIRCULA_TRY(const std::string whole_id, names.object(id));
@@ -85,41 +86,39 @@ Result<std::vector<OtherTitle>> other_titles(Names& names, const std::string& id
 }  // namespace
 
 std::string reported_title(Names& names, const std::string& id, std::size_t width) {
-  const auto title = names.fields("title/" + id);
+  const auto title = api::as<api::TitleState>(names.fields("title/" + id));
   if (!title) return unknown_freezes(title.error());
   if (title->empty()) return {};
   std::vector<std::string> sentences{reported_tenure(names, id, *title)};
-  if (const auto others = other_titles(names, id, {text_at(*title, "data"), text_at(*title, "grouped")})) {
+  if (const auto others = other_titles(names, id, {title->data(), title->grouped()})) {
     for (const OtherTitle& other : *others)
       sentences.push_back(tr("Another title covers the same data: {}.", names.titled(other.id)));
   }
-  for (const boost::json::value& order : array_at(*title, "reg_orders")) {
-    if (order.is_string())
-      sentences.push_back(tr("This title is FROZEN by regulatory order {}.", code_text(order.get_string())));
+  for (const std::string& order : title->reg_orders()) {
+    sentences.push_back(tr("This title is FROZEN by regulatory order {}.", code_text(order)));
   }
   return unverified_rows(sentences, width);
 }
 
 std::string reported_freezes(Names& names, const std::string& oid, std::size_t width) {
-  const auto frozen = names.fields("frozen/" + oid);
+  const auto frozen = api::as<api::FrozenState>(names.fields("frozen/" + oid));
   if (!frozen) return unknown_freezes(frozen.error());
   std::vector<std::string> sentences;
-  for (const boost::json::value& item : array_at(*frozen, "accounts")) {
-    const boost::json::object& accounts = object_in(item);
-    const std::string exchange = text_at(accounts, "exchange"), currency = text_at(accounts, "currency");
-    sentences.push_back(
-        tr("The funds of {} ({}, {}) are FROZEN by regulatory order {} of {}.", names.described(oid),
-           exchange.empty() ? tr("all exchanges") : names.described(exchange),
-           currency.empty() ? tr("all currencies") : code_text(currency),
-           code_text(text_at(accounts, "reg_order")), names.described(text_at(accounts, "regulator"))));
+  for (const auto& accounts : frozen->accounts()) {
+    const std::string exchange = accounts.exchange(), currency = accounts.currency();
+    sentences.push_back(tr("The funds of {} ({}, {}) are FROZEN by regulatory order {} of {}.",
+                           names.described(oid),
+                           exchange.empty() ? tr("all exchanges") : names.described(exchange),
+                           currency.empty() ? tr("all currencies") : code_text(currency),
+                           code_text(accounts.reg_order()), names.described(accounts.regulator())));
   }
   return unverified_rows(sentences, width);
 }
 
-std::string reported_share(Names& names, const boost::json::object& share, std::size_t width) {
-  const std::string status = text_at(share, "status");
+std::string reported_share(Names& names, api::ShareState share, std::size_t width) {
+  const auto status = share.status();
   if (status != "granted" && status != "suspended") return {};
-  const std::int64_t end_s = signed_at(object_at(share, "terms"), "to_s");
+  const std::int64_t end_s = share.terms().to_s();
   if (static_cast<std::int64_t>(names.time_ms() / 1000) < end_s) return {};
   return unverified_rows(
       {tr("This grant has EXPIRED. Its last valid day was {}.", date_text(last_valid_text(end_s)))}, width);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "client/nodes/names.h"
+#include "client/nodes/responses.h"
 
 namespace circula::cli {
 
@@ -14,6 +15,6 @@ namespace circula::cli {
 // One sentence for each regulatory order that freezes the organisation's funds.
 [[nodiscard]] std::string reported_freezes(Names& names, const std::string& oid, std::size_t width);
 // Empty unless the request's grant has expired, which its stored status does not show.
-[[nodiscard]] std::string reported_share(Names& names, const boost::json::object& share, std::size_t width);
+[[nodiscard]] std::string reported_share(Names& names, api::ShareState share, std::size_t width);
 
 }  // namespace circula::cli

@@ -7,6 +7,7 @@
 #include "cli/summaries/shown_draft.h"
 #include "client/files/local_file.h"
 #include "client/nodes/key_directory.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/message_view.h"
@@ -76,8 +77,8 @@ Result<std::optional<ReceivedDraft>> open_received(Importer& importer, const std
   CIRCULA_TRY(const auto outcomes, forecast(importer, received.draft.records));
   if (std::ranges::all_of(outcomes, [](const auto& one) { return text_at(one, "code") == "E_REPLAY"; }))
     return std::optional<ReceivedDraft>();
-  for (const boost::json::object& outcome : outcomes) {
-    const Code code = ledger::code_from_name(text_at(outcome, "code")).value_or(Code::E_UNAVAILABLE);
+  for (const api::DryRunRecordsItem outcome : outcomes) {
+    const Code code = ledger::code_from_name(outcome.code()).value_or(Code::E_UNAVAILABLE);
     if (code != Code::E_OK) return outdated_draft(path, code, node::detail_at(outcome));
   }
   CIRCULA_TRY(check_titles_are_new(importer, received));

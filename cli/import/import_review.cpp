@@ -5,6 +5,7 @@
 #include <boost/json.hpp>
 
 #include "cli/import/import_words.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "client/text/terms.h"
 #include "crypto/try.h"
@@ -28,11 +29,11 @@ Result<void> add_new_prices(Importer& importer, const std::map<std::string, std:
   for (auto next = prices.begin(); next != prices.end();) {
     std::vector<std::string> ids;
     for (; next != prices.end() && ids.size() < kIdsMax; ++next) ids.push_back(next->first);
-    CIRCULA_TRY(const auto page, importer.client.get(fmt::format("/v1/subjects?prefix=listing/&view=1&ids={}",
-                                                                 fmt::join(ids, ","))));
+    CIRCULA_TRY(const auto page, api::as<api::Subjects>(importer.client.get(fmt::format(
+                                     "/v1/subjects?prefix=listing/&view=1&ids={}", fmt::join(ids, ",")))));
     std::map<std::string, std::string> currencies;
-    for (const auto& item : array_at(page, "subjects"))
-      currencies[text_at(object_in(item), "id")] = text_at(object_at(object_in(item), "fields"), "currency");
+    for (const auto& item : page.subjects())
+      currencies[item.id()] = item.fields<api::ListingState>().currency();
     for (const std::string& id : ids) {
       if (!currencies.contains(id))
         return error(Code::E_UNAVAILABLE,

@@ -4,6 +4,7 @@
 
 #include "cli/metering/batch_command.h"
 #include "client/files/data_digest_file.h"
+#include "client/nodes/responses.h"
 #include "client/text/amount.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
@@ -39,10 +40,10 @@ Result<Invoices> find_invoices(const std::string& path) {
   return invoices;
 }
 
-Result<ContractStep> settling_step(const MeteredContract& contract, const boost::json::object& task,
+Result<ContractStep> settling_step(const MeteredContract& contract, api::Task task,
                                    const Invoices& invoices) {
   CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kContract, contract.id));
-  CIRCULA_TRY(const auto amount, amount_at(task, "bill_minor"));
+  CIRCULA_TRY(const auto amount, task.bill_minor());
   ContractStep step{contract,
                     amount_text(amount, contract.currency),
                     {{"amount_minor", std::to_string(amount)}, {"currency", contract.currency}}};
@@ -58,16 +59,14 @@ Result<ContractStep> settling_step(const MeteredContract& contract, const boost:
   body.mutable_invoice()->set_suite(1);
   body.mutable_invoice()->set_digest(std::string(invoice->text()));
   step.bodies = {ledger::serialise_canonical(body)};
-  step.is_due = !task.contains("blocked");
+  step.is_due = !task.has_blocked();
   return step;
 }
 
 const boost::json::object* settling_task(const MeteredContract& contract,
                                          const boost::json::object& subject) {
-  for (const boost::json::value& item : array_at(subject, "tasks")) {
-    const boost::json::object& task = object_in(item);
-    if (text_at(task, "action").starts_with("settle") && number_at(task, "milestone") == contract.milestone)
-      return &task;
+  for (const api::Task task : array_at(subject, "tasks")) {
+    if (task.action().starts_with("settle") && task.milestone() == contract.milestone) return &task.json();
   }
   return nullptr;
 }

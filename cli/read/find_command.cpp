@@ -6,6 +6,7 @@
 #include "client/files/data_digest_file.h"
 #include "client/nodes/names.h"
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/document_text.h"
 #include "client/text/language.h"
@@ -21,24 +22,24 @@ constexpr std::uint64_t kShownDefault = 20;
 
 // "Bus GPS"  as-7k2m4q
 //     certified as FJ-2023-000042-C, of "River"
-std::string found_rows(Names& names, const boost::json::object& row) {
-  const std::string kind = text_at(row, "kind"), id = shown_sentence(text_at(row, "id"));
+std::string found_rows(Names& names, api::FoundObject row) {
+  const std::string kind = row.kind(), id = shown_sentence(row.id());
   if (kind == "record") return tr("record {}\n", id);
   const auto with_alias = [&](const std::string& oid) {
-    const std::string name = quoted_text(text_at(row, "name")), alias = names.display(oid);
+    const std::string name = quoted_text(row.name()), alias = names.display(oid);
     return alias == oid ? name : with_remark(name, alias);
   };
   if (kind == "org") return with_alias(id) + "  " + id + "\n";
   std::string text;
-  if (const std::string title = text_at(row, "title"); !title.empty()) text = quoted_text(title) + "  ";
+  if (const std::string title = row.title(); !title.empty()) text = quoted_text(title) + "  ";
   text +=
       (kind == "asset" || kind == "product" ? "" : term_text(kind, "subjects") + " ") + short_id(id) + "\n";
-  const std::string status = text_at(row, "status");
+  const std::string status = row.status();
   std::string more =
       term_text(output_language() == Language::kChinese ? term_word_key("status", status) : status);
-  if (const std::string number = text_at(row, "certificate"); !number.empty())
+  if (const std::string number = row.certificate(); !number.empty())
     more += tr("  certificate {}", code_text(number));
-  if (!text_at(row, "name").empty()) more += "  " + with_alias(text_at(row, "oid"));
+  if (!row.name().empty()) more += "  " + with_alias(row.oid());
   return status.empty() ? text : text + "    " + more + "\n";
 }
 
@@ -63,18 +64,18 @@ Result<int> find(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto limit, arguments.number("limit", kShownDefault));
   CIRCULA_TRY(const auto question, question_of(arguments));
   const std::string kinds = arguments.has("kind") ? "&kind=" + percent_encoded(arguments.text("kind")) : "";
-  CIRCULA_TRY(auto answer, client.get("/v1/search?q=" + percent_encoded(question) + kinds +
-                                      "&limit=" + std::to_string(limit)));
+  CIRCULA_TRY(auto answer, api::as<api::Found>(client.get("/v1/search?q=" + percent_encoded(question) +
+                                                          kinds + "&limit=" + std::to_string(limit))));
   CIRCULA_TRY(const auto home, shell.home());
   Names names(client, home);
   std::string text;
-  for (const boost::json::value& row : array_at(answer, "found")) text += found_rows(names, object_in(row));
+  for (const auto& row : answer.found()) text += found_rows(names, row);
   if (text.empty()) {
     text = arguments.has("file")
                ? tr("No title matches this file. Titles with salted digests cannot be found this way.\n")
                : tr("No public name matches all the words. Try fewer or shorter words.\n");
   }
-  if (answer.contains("next"))
+  if (answer.has_next())
     text += tr("More results are available: add a word, or use `--limit {}`.\n", 10 * limit);
   shell.answer("found", answer, text);
   return 0;

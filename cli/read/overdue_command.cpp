@@ -4,6 +4,7 @@
 #include <map>
 
 #include "cli/shell/shell.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/date_text.h"
 #include "client/text/document_text.h"
@@ -18,22 +19,22 @@
 namespace circula::cli {
 namespace {
 
-std::string duty_status_text(const boost::json::object& duty) {
-  const std::string status = text_at(duty, "status");
-  const std::string due = date_text(last_valid_text(signed_at(duty, "due_ms") / 1000));
-  const std::string done = date_text(ledger::day_key(signed_at(duty, "done_ms") / 1000));
+std::string duty_status_text(api::Duty duty) {
+  const auto status = duty.status();
+  const std::string due = date_text(last_valid_text(static_cast<std::int64_t>(duty.due_ms()) / 1000));
+  const std::string done = date_text(ledger::day_key(static_cast<std::int64_t>(duty.done_ms()) / 1000));
   if (status == "done") return tr("Done on time, on {}", done);
   if (status == "late") return tr("Done LATE, on {}; was due by {}", done, due);
   return status == "open" ? tr("Not done yet; due by {}", due) : tr("OVERDUE; was due by {}", due);
 }
 
-std::string duty_rows(const boost::json::object& duty) {
-  const std::string code = text_at(duty, "action");
+std::string duty_rows(api::Duty duty) {
+  const std::string code = duty.action();
   std::string action = word_or(output_language(), "task_actions", code, code_text(code));
-  if (duty.contains("occasion")) action = with_remark(action, code_text(short_id(text_at(duty, "occasion"))));
+  if (duty.has_occasion()) action = with_remark(action, code_text(short_id(duty.occasion())));
   std::string text = "    " + action + "\n      " + duty_status_text(duty) + "\n";
-  if (const boost::json::object& blocked = object_at(duty, "blocked"); !blocked.empty())
-    text += "      " + tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(blocked, "code")),
+  if (const auto blocked = duty.blocked(); !blocked.empty())
+    text += "      " + tr("Currently BLOCKED, {}: {}.\n", code_text(blocked.code()),
                           quoted_text(translated(node::detail_at(blocked))));
   return text;
 }
@@ -49,9 +50,9 @@ std::string duties_text(Names& names, const boost::json::array& duties,
   };
   for (const boost::json::value& recipient : recipients) rows_of(object_in(recipient), "recipient");
   std::map<std::string, std::size_t> counts;
-  for (const boost::json::value& duty : duties) {
-    rows_of(object_in(duty), "owed_by") += duty_rows(object_in(duty));
-    ++counts[text_at(object_in(duty), "status")];
+  for (const api::Duty duty : duties) {
+    rows_of(duty, "owed_by") += duty_rows(duty);
+    ++counts[duty.status().text];
   }
   if (by_heading.empty()) return {};
   std::string text = tr("Duties (reported by the node, unverified):\n");

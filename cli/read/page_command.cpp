@@ -13,6 +13,7 @@
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
@@ -34,11 +35,10 @@ Result<std::vector<StoredKey>> audit_keys(const Home& home) {
 
 // The link's query, with a token for each portal that the node lists.
 Result<std::string> portals_parameter(NodeClient& client, const ledger::KeyHandle& key) {
-  CIRCULA_TRY(const auto status, client.get("/v1/status"));
+  CIRCULA_TRY(const auto status, api::as<api::Status>(client.get("/v1/status")));
   std::string query;
-  for (const boost::json::value& origin : array_at(status, "portals")) {
-    if (!origin.is_string()) continue;
-    CIRCULA_TRY(const auto token, portal::sign_token(std::string(origin.get_string()), key));
+  for (const std::string& origin : status.portals()) {
+    CIRCULA_TRY(const auto token, portal::sign_token(origin, key));
     query += (query.empty() ? "?portals=" : ",") + token;
   }
   return query;
@@ -47,22 +47,22 @@ Result<std::string> portals_parameter(NodeClient& client, const ledger::KeyHandl
 // The address that a browser will open is signed, not the one that the node names.
 Result<std::string> link_of(Shell& shell, NodeClient& client, const std::string& origin,
                             const StoredKey& stored) {
-  CIRCULA_TRY(auto challenge, client.get("/v1/session/challenge"));
-  const auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(challenge, "chain_id"), "chain id");
-  const auto nonce = crypto::fixed_from_hex<node::SessionNonce>(text_at(challenge, "nonce"), "nonce");
+  CIRCULA_TRY(auto challenge, api::as<api::Challenge>(client.get("/v1/session/challenge")));
+  const auto chain = crypto::fixed_from_hex<crypto::Digest>(challenge.chain_id(), "chain id");
+  const auto nonce = crypto::fixed_from_hex<node::SessionNonce>(challenge.nonce(), "nonce");
   if (!chain || !nonce) return error(Code::E_SESSION, "the node's challenge is malformed");
   CIRCULA_TRY(const auto key, open_key(shell, stored.path));
-  const auto statement = node::session_statement(*chain, origin, *nonce, number_at(challenge, "expires_ms"));
+  const auto statement = node::session_statement(*chain, origin, *nonce, challenge.expires_ms());
   CIRCULA_TRY(const auto signature, key.sign(statement));
   const std::string claim =
       boost::json::serialize(boost::json::object{{"key", crypto::to_hex(stored.key.view())},
                                                  {"nonce", crypto::to_hex(nonce->view())},
-                                                 {"expires_ms", text_at(challenge, "expires_ms")},
+                                                 {"expires_ms", std::to_string(challenge.expires_ms())},
                                                  {"origin", origin},
                                                  {"signature", crypto::to_hex(signature.view())}});
-  CIRCULA_TRY(auto opened, client.post_bytes("/v1/session", crypto::as_bytes(claim)));
+  CIRCULA_TRY(auto opened, api::as<api::Session>(client.post_bytes("/v1/session", crypto::as_bytes(claim))));
   CIRCULA_TRY(const auto portals, portals_parameter(client, key));
-  return origin + "/#/sign-in/" + text_at(opened, "token") + portals;
+  return origin + "/#/sign-in/" + opened.token() + portals;
 }
 
 // An audit key that an interrupted run left unregistered, or else an unused name. A revoked or expired key can

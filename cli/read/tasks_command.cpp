@@ -5,6 +5,7 @@
 
 #include "cli/shell/shell.h"
 #include "cli/summaries/telling.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/nodes/subjects.h"
 #include "client/text/amount.h"
@@ -23,58 +24,54 @@ namespace circula::cli {
 namespace {
 
 // The start of the command that issues the attestation of a task `attest_KIND`.
-std::string attest_command_row(const ClientContext& context, const boost::json::object& task) {
-  const boost::json::object& scope = object_at(task, "scope");
-  if (!ledger::parse_object_name(text_at(scope, "subject"))) return {};
-  const std::string action = text_at(task, "action");
+std::string attest_command_row(const ClientContext& context, api::Task task) {
+  const auto scope = task.scope();
+  if (!ledger::parse_object_name(scope.subject())) return {};
+  const std::string action = task.action();
   std::vector<std::string> words{"submit", "attest", code_text(action.substr(action.find('_') + 1)),
-                                 text_at(scope, "subject")};
-  if (scope.contains("version"))
-    return "    " + tr("Engage an accredited assessor for version {} of {}.\n", number_at(scope, "version"),
-                       words.back());
-  if (ledger::check_oid(text_at(scope, "recipient")))
-    words.insert(words.end(), {"--recipient", text_at(scope, "recipient")});
+                                 scope.subject()};
+  if (scope.has_version())
+    return "    " +
+           tr("Engage an accredited assessor for version {} of {}.\n", scope.version(), words.back());
+  if (ledger::check_oid(scope.recipient())) words.insert(words.end(), {"--recipient", scope.recipient()});
   return "  " + tr("  Next: {}\n", context.next_command(std::move(words)) + " …");
 }
 
-std::string task_rows(Names& names, const std::string& id, const boost::json::object& task) {
+std::string task_rows(Names& names, const std::string& id, api::Task task) {
   const auto label = [&](std::string_view list, std::string_view field) {
     return word_or(output_language(), list, text_at(task, field), code_text(text_at(task, field)));
   };
   std::string action = label("task_actions", "action");
-  if (task.contains("milestone")) action = tr("{} (milestone {})", action, number_at(task, "milestone"));
-  if (task.contains("occasion")) action = with_remark(action, code_text(short_id(text_at(task, "occasion"))));
-  if (flag_at(task, "optional")) action = tr("{} (optional)", action);
+  if (task.has_milestone()) action = tr("{} (milestone {})", action, task.milestone());
+  if (task.has_occasion()) action = with_remark(action, code_text(short_id(task.occasion())));
+  if (task.optional()) action = tr("{} (optional)", action);
   std::vector<std::string> actors;
-  for (const boost::json::value& oid : array_at(task, "actors")) {
-    if (oid.is_string()) actors.push_back(names.described(code_text(oid.get_string())));
+  for (const std::string& oid : task.actors()) {
+    actors.push_back(names.described(code_text(oid)));
   }
-  if (actors.empty()) actors.push_back(term_text(text_at(task, "role")));
+  if (actors.empty()) actors.push_back(term_text(task.role()));
   std::string text =
       "  " + code_text(short_id(id)) + "  " + action + "\n" + tr("    Action by: {}\n", enumerated(actors));
-  if (task.contains("due_ms")) {
-    const std::string due = last_valid_text(signed_at(task, "due_ms") / 1000);
-    text += tr("    Due by: {}\n", flag_at(task, "overdue") ? with_remark(due, tr("OVERDUE")) : due);
+  if (task.has_due_ms()) {
+    const std::string due = last_valid_text(static_cast<std::int64_t>(task.due_ms()) / 1000);
+    text += tr("    Due by: {}\n", task.overdue() ? with_remark(due, tr("OVERDUE")) : due);
   }
-  if (task.contains("otherwise"))
-    text += tr("    After the deadline: {}\n", label("task_outcomes", "otherwise"));
-  if (const boost::json::object& cause = object_at(task, "cause"); !cause.empty())
+  if (task.has_otherwise()) text += tr("    After the deadline: {}\n", label("task_outcomes", "otherwise"));
+  if (const auto cause = task.cause(); !cause.empty())
     text += tr("    Cause: {}\n", quoted_text(translated(node::detail_at(cause))));
-  if (const boost::json::object& blocked = object_at(task, "blocked"); !blocked.empty())
-    text += "    " + tr("Currently BLOCKED, {}: {}.\n", code_text(text_at(blocked, "code")),
+  if (const auto blocked = task.blocked(); !blocked.empty())
+    text += "    " + tr("Currently BLOCKED, {}: {}.\n", code_text(blocked.code()),
                         quoted_text(translated(node::detail_at(blocked))));
   return text + attest_command_row(names.client().context(), task);
 }
 
 // The payment that a task of a clearing cycle concerns, and the command that records it.
-Result<std::string> clearing_payment_rows(Names& names, const boost::json::object& subject,
-                                          const boost::json::object& task) {
-  const std::string id = text_at(subject, "id");
-  if (text_at(subject, "kind") != "cycle" || !ledger::parse_object_name(id)) return {};
+Result<std::string> clearing_payment_rows(Names& names, api::TaskSubject subject, api::Task task) {
+  const std::string id = subject.id();
+  if (subject.kind() != "cycle" || !ledger::parse_object_name(id)) return {};
   CIRCULA_TRY(const auto cycle, decode_subject<ledger::proto::CycleState>(subject));
-  const bool pays = task.contains("occasion");
-  const std::uint64_t number =
-      pays ? number_at(task, "occasion") : number_at(object_at(task, "scope"), "payment");
+  const bool pays = task.has_occasion();
+  const std::uint64_t number = pays ? number_at(task, "occasion") : task.scope().payment();
   if (number == 0 || std::cmp_greater(number, cycle.payments_size())) return {};
   const auto& payment = cycle.payments(static_cast<int>(number - 1));
   const std::string &from = payment.from(), &to = payment.to();
@@ -86,18 +83,17 @@ Result<std::string> clearing_payment_rows(Names& names, const boost::json::objec
          "  " + tr("  Next: {}\n", command + " --reference …");
 }
 
-std::string awaited_draft_rows(Shell& shell, Names& names, const boost::json::object& subject) {
-  if (text_at(subject, "kind") != "approval") return {};
-  const boost::json::object& fields = object_at(subject, "fields");
-  const auto bytes = crypto::from_hex(text_at(fields, "draft"));
-  const std::string id = text_at(subject, "id");
+std::string awaited_draft_rows(Shell& shell, Names& names, api::TaskSubject subject) {
+  if (subject.kind() != "approval") return {};
+  const auto fields = subject.fields<api::ApprovalState>();
+  const auto bytes = crypto::from_hex(fields.draft());
+  const std::string id = subject.id();
   ledger::proto::Record record;
   if (!bytes || !ledger::parse_object_name(id) ||
       !record.ParseFromString(std::string(crypto::as_text(*bytes))))
     return {};
-  const std::string summary =
-      tr("Draft from {}: {}", names.described(code_text(text_at(fields, "requester"))),
-         words_of(record, telling_of(names)).says);
+  const std::string summary = tr("Draft from {}: {}", names.described(code_text(fields.requester())),
+                                 words_of(record, telling_of(names)).says);
   return "    " + sentence_rows(summary, {4, 6, shell.terminal().width()}) + "\n  " +
          tr("  Next: {}\n", shell.next_command({"approval", "give", id}));
 }
@@ -106,13 +102,12 @@ std::string awaited_draft_rows(Shell& shell, Names& names, const boost::json::ob
 
 Result<std::string> tasks_text(Shell& shell, Names& names, const boost::json::array& subjects) {
   std::multimap<std::uint64_t, std::string> by_deadline;
-  for (const boost::json::value& subject : subjects) {
-    for (const boost::json::value& item : array_at(object_in(subject), "tasks")) {
-      const boost::json::object& task = object_in(item);
-      CIRCULA_TRY(const auto payment, clearing_payment_rows(names, object_in(subject), task));
-      by_deadline.emplace(task.contains("due_ms") ? number_at(task, "due_ms") : UINT64_MAX,
-                          task_rows(names, text_at(object_in(subject), "id"), task) + payment +
-                              awaited_draft_rows(shell, names, object_in(subject)));
+  for (const api::TaskSubject subject : subjects) {
+    for (const auto& task : subject.tasks()) {
+      CIRCULA_TRY(const auto payment, clearing_payment_rows(names, subject, task));
+      by_deadline.emplace(
+          task.has_due_ms() ? task.due_ms() : UINT64_MAX,
+          task_rows(names, subject.id(), task) + payment + awaited_draft_rows(shell, names, subject));
     }
   }
   std::string text;
@@ -126,7 +121,7 @@ Result<int> show_tasks(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto client, NodeClient::make(shell));
   Names names(client, home, NamesFrom::kLedgerToo);
   CIRCULA_TRY(client.open_session());
-  CIRCULA_TRY(const auto caller, client.get("/v1/whoami"));
+  CIRCULA_TRY(const auto caller, api::as<api::WhoAmI>(client.get("/v1/whoami")));
   std::string target = "/v1/tasks?limit=1000";
   if (arguments.has("OBJECT")) {
     CIRCULA_TRY(const auto path, subject_path(names, arguments.id("OBJECT"), {}));
@@ -136,7 +131,7 @@ Result<int> show_tasks(Shell& shell, const Arguments& arguments) {
     CIRCULA_TRY(const auto oid, names.organisation(arguments.text("for")));
     target += "&for=" + percent_encoded(oid);
   } else if (!arguments.has("OBJECT") && !arguments.has("all")) {
-    target += "&for=" + percent_encoded(text_at(caller, "oid"));
+    target += "&for=" + percent_encoded(caller.oid());
   }
   CIRCULA_TRY(const auto subjects, client.get_all(target, "subjects"));
   CIRCULA_TRY(const auto text, shell.json() ? std::string() : tasks_text(shell, names, subjects));

@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 
 #include "cli/display/subject_words.h"
+#include "client/nodes/responses.h"
 #include "client/text/amount.h"
 #include "client/text/date_text.h"
 #include "client/text/end_text.h"
@@ -12,12 +13,11 @@
 namespace circula::cli {
 namespace {
 
-std::string seizure_outcome(const boost::json::object& fields, const StoryEvent& freeze) {
-  if (const std::string code = text_at(fields, "stopped_with"); !code.empty())
+std::string seizure_outcome(api::SeizureState fields, const StoryEvent& freeze) {
+  if (const std::string code = fields.stopped_with(); !code.empty())
     return tr("stopped with {}", code_text(code));
   if (!freeze.is_open) return tr("will not be carried out, because its freeze was lifted");
-  return tr("announced, with a notice period through {}",
-            date_text(last_valid_text(signed_at(fields, "notice_ends_s"))));
+  return tr("announced, with a notice period through {}", date_text(last_valid_text(fields.notice_ends_s())));
 }
 
 }  // namespace
@@ -36,15 +36,14 @@ void add_reported_seizures(Names& names, const TitleStory& story, HistoryAnswer&
       answer.reported += tr("Pending seizures are unavailable ({}).\n", ledger::name(related.error().code));
       return;
     }
-    for (const boost::json::value& seizure : *related) {
-      const boost::json::object& fields = object_at(object_in(seizure), "fields");
-      if (signed_at(fields, "seized_at_s") != 0) continue;
-      const boost::json::object& seize = object_at(fields, "seize");
-      answer.reported +=
-          tr("Seizure {} of {} from {} by {}: {}.\n", code_text(text_at(object_in(seizure), "id")),
-             share_text(number_at(seize, "ppm")), names.described(text_at(seize, "from")),
-             names.described(text_at(fields, "regulator")), seizure_outcome(fields, freeze));
-      seizures.push_back(seizure);
+    for (const api::RelatedSubject seizure : *related) {
+      const auto fields = seizure.fields<api::SeizureState>();
+      if (fields.seized_at_s() != 0) continue;
+      const auto seize = fields.seize();
+      answer.reported += tr("Seizure {} of {} from {} by {}: {}.\n", code_text(seizure.id()),
+                            share_text(seize.ppm()), names.described(seize.from()),
+                            names.described(fields.regulator()), seizure_outcome(fields, freeze));
+      seizures.push_back(seizure.json());
     }
   }
   if (was_frozen && seizures.empty())

@@ -5,6 +5,7 @@
 
 #include "cli/reconcile/bank_details.h"
 #include "cli/statements/proven_statement.h"
+#include "client/nodes/responses.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/document_text.h"
 #include "client/text/language.h"
@@ -43,14 +44,14 @@ Result<std::map<std::string, std::int64_t>> read_member_balances(const Books& bo
   const std::string query =
       "?limit=1&order=desc" + (period ? "&to=" + ledger::format_date(period->last + 1) : "");
   std::map<std::string, std::int64_t> balances;
-  for (const boost::json::value& organisation : organisations) {
-    const std::string oid = text_at(object_in(organisation), "id");
-    auto history = books.client.get("/v1/history/account/avail/" + oid + "@" + books.exchange + "/" +
-                                    books.currency + query);
+  for (const api::ListedSubject organisation : organisations) {
+    const std::string oid = organisation.id();
+    auto history = api::as<api::History>(books.client.get("/v1/history/account/avail/" + oid + "@" +
+                                                          books.exchange + "/" + books.currency + query));
     if (!history && history.error().code == Code::E_NOT_FOUND) continue;
     if (!history) return history.error();
-    for (const boost::json::value& row : array_at(*history, "rows")) {
-      boost::json::object posted = object_at(object_in(row), "fields");
+    for (const auto& row : history->rows()) {
+      boost::json::object posted = object_at(row, "fields");
       if (!posted.empty()) posted.emplace("balance_minor", "0");  // an effect omits 0
       CIRCULA_TRY(balances[oid], amount_at(posted, "balance_minor"));
     }

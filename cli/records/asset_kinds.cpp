@@ -146,14 +146,14 @@ Result<void> move_shares(Making& making) {
 
 constexpr Field kAsset = {"ASSET",          "",     "Asset or product id (as-… or pd-…)", "subject",
                           Form::kAnyObject, kNeeded};
-constexpr Field kNote = {"--note", "TEXT", "Add a note (at most 200 bytes)", "note"};
+constexpr Field kNote = {"--note", "TEXT", "Add a note", "note"};
 
 constexpr Field kAssetFields[] = {
-    {"--title", "TEXT", "Name the asset (at most 200 bytes)", "title", Form::kName, kChecked},
+    {"--title", "TEXT", "Name the asset", "title", Form::kName, kChecked},
     custom({"--content", "FILE", "Read the data from FILE; the ledger stores only its digest", "content",
             Form::kFile, kChecked}),
     kApiEndpoint,
-    {"--summary", "TEXT", "Describe the data (at most 2,000 bytes)", "summary"},
+    {"--summary", "TEXT", "Describe the data", "summary"},
     {"--class", "CLASS", "Class of data: enterprise (default), public, personal or mixed", "asset_class",
      Form::kText, "enterprise"},
     {"--form", "FORM", "Form of the data: dataset (default), resource, model, index or report", "form",

@@ -17,7 +17,7 @@ inline constexpr Field kAttestFrom = {"--from", "TIME", "Start of validity, not 
                                       "/from", Form::kTime};
 inline constexpr Field kAttestTo = {"--through", "DAY", "Last day of validity (default: the latest allowed)",
                                     "/to", Form::kTime};
-inline constexpr Field kAttestNote = {"--note", "TEXT", "Add a note (at most 200 bytes)", "/note"};
+inline constexpr Field kAttestNote = {"--note", "TEXT", "Add a note", "/note"};
 
 // Supplies the default of kAttestedVersion.
 [[nodiscard]] Result<void> default_attested_version(Making& making);

@@ -166,7 +166,7 @@ constexpr Field kAttestRevokeFields[] = {
     {"--after", "ID", "Recall or asset named in an erasure report (ro-…, as-…)"},
     derived("/scope.reg_order"),
     derived("/scope.asset"),
-    {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason", Form::kText, kNeeded}};
+    {"--reason", "TEXT", "Give the reason", "reason", Form::kText, kNeeded}};
 
 constexpr RecordKind kAttestKinds[] = {
     {"attest credential", "Accredit an assessor, department or operator (regulator)", 10, "credential",

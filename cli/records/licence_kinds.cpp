@@ -57,7 +57,7 @@ constexpr Field kGrantFields[] = {
 };
 constexpr Field kTakeBackFields[] = {
     {"LICENCE", "", "Licence id (gr-…)", "grant", Form::kObject, kNeeded},
-    {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason", Form::kText, kNeeded},
+    {"--reason", "TEXT", "Give the reason", "reason", Form::kText, kNeeded},
 };
 
 constexpr RecordKind kLicenceKinds[] = {
@@ -77,7 +77,7 @@ constexpr Field kLicenceContract = {
     "CONTRACT", "", "Contract that granted the licence (ct-…)", "contract", Form::kObject, kNeeded};
 constexpr Field kLicenceEndFields[] = {
     kLicenceContract,
-    {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason", Form::kText, kNeeded},
+    {"--reason", "TEXT", "Give the reason", "reason", Form::kText, kNeeded},
 };
 constexpr Field kLicenceClaimFields[] = {kLicenceContract};
 

@@ -149,13 +149,11 @@ Result<void> describe_next_version(Making& making) {
 constexpr Field kListing = {"LISTING", "", "Listing id (ls-…)", "listing", Form::kObject, kNeeded};
 constexpr Field kDescribeFields[] = {
     kListing,
-    {"--description", "TEXT", "Describe the product for buyers (at most 2,000 bytes)", "details.description",
-     Form::kName, kNeeded},
+    {"--description", "TEXT", "Describe the product for buyers", "details.description", Form::kName, kNeeded},
     {"--category", "CODE", "Category, as a code such as transport, finance or energy", "details.category"},
     {"--data-items", "NAMES", "Names of up to 64 data items, such as time,road,speed", "details.data_items",
      Form::kTexts},
-    {"--coverage", "TEXT", "Area, period and population covered (at most 200 bytes)", "details.coverage",
-     Form::kName},
+    {"--coverage", "TEXT", "Area, period and population covered", "details.coverage", Form::kName},
     {"--updates", "FREQUENCY",
      "Update frequency: real_time, hourly, daily, weekly, monthly, quarterly, yearly, irregular or never",
      "details.update_frequency"},
@@ -253,7 +251,7 @@ Result<void> put_price(Making& making) {
 
 constexpr Field kProductFields[] = {
     {"FILE", "", "Read the record body from a JSON file instead of the options", "", Form::kBody},
-    {"--title", "TEXT", "Name the product (at most 200 bytes)", "description.title", Form::kName, kChecked},
+    {"--title", "TEXT", "Name the product", "description.title", Form::kName, kChecked},
     {"--kind", "KIND", "Product type: dataset, api, report, index, model, tool, service or privacy_compute",
      "description.kind", Form::kText, kChecked},
     custom({"--input", "AS[:WEIGHT]",
@@ -318,7 +316,7 @@ constexpr auto kListFields = [] {
   for (const Field& field : kDetailFields) *next++ = {field.name, field.value, field.help, "", field.form};
   return fields;
 }();
-constexpr Field kReason = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};
+constexpr Field kReason = {"--reason", "TEXT", "Give the reason", "reason"};
 constexpr Field kPriceFields[] = {
     kListing,
     {"--price-minor", "N", "New unit price; existing orders keep their price", "price_minor", Form::kNumber,

@@ -56,7 +56,7 @@ Result<void> replace_key(Making& making) {
 }
 
 constexpr Field kMember = {"ORG", "", "Organisation (@alias or oid)", "oid", Form::kOrganisation, kNeeded};
-constexpr Field kOptionalReason = {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason"};
+constexpr Field kOptionalReason = {"--reason", "TEXT", "Give the reason", "reason"};
 constexpr Field kRegion = {"--region", "CODE", "Region code (GB/T 2260)", "profile.region"};
 constexpr Field kIndustry = {"--industry", "CODE", "Industry code (GB/T 4754)", "profile.industry"};
 constexpr Field kParent = {"--parent", "ORG", "Parent organisation; under rules 3, it must also sign",

@@ -65,7 +65,7 @@ constexpr Field kRevenueCapFields[] = {
 };
 constexpr Field kOperationEndFields[] = {
     kOperationId,
-    {"--reason", "TEXT", "Give the reason (at most 200 bytes)", "reason", Form::kText, kNeeded},
+    {"--reason", "TEXT", "Give the reason", "reason", Form::kText, kNeeded},
 };
 constexpr Field kYearReportFields[] = {
     {"OPERATION", "", "Operation id (op-…)", "/scope.operation_id", Form::kObject, kNeeded},

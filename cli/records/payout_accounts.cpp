@@ -5,6 +5,7 @@
 
 #include "client/files/local_file.h"
 #include "client/files/typed_reference.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "client/text/typed_text.h"
@@ -36,15 +37,16 @@ struct PayoutAccounts {
 // Those of the payee of the body at the exchange.
 Result<PayoutAccounts> accounts_of_payee(Making& making) {
   const std::string place = text_at(making.body, "payee") + "@" + text_at(making.body, "exchange");
-  const auto state = making.names.fields("payout_accounts/" + place + "/" + text_at(making.body, "currency"));
+  const auto state = api::as<api::PayoutAccountsState>(
+      making.names.fields("payout_accounts/" + place + "/" + text_at(making.body, "currency")));
   PayoutAccounts accounts;
   if (!state) {
     if (state.error().code == Code::E_NOT_FOUND) return accounts;
     return state.error();
   }
-  for (const boost::json::value& account : array_at(*state, "accounts")) {
-    const bool is_withdrawn = text_at(object_in(account), "status") == "withdrawn";
-    (is_withdrawn ? accounts.withdrawn : accounts.registered).push_back(object_in(account));
+  for (const auto& account : state->accounts()) {
+    const bool is_withdrawn = account.status() == "withdrawn";
+    (is_withdrawn ? accounts.withdrawn : accounts.registered).push_back(account);
   }
   return accounts;
 }
@@ -146,16 +148,17 @@ Result<void> register_account(Making& making) {
 
 Result<void> confirm_account(Making& making) {
   CIRCULA_TRY(find_exchange(making));
-  CIRCULA_TRY(const auto account, only_account_named(making, making.arguments.text("ACCOUNT")));
+  CIRCULA_TRY(const auto account,
+              api::as<api::PayoutAccount>(only_account_named(making, making.arguments.text("ACCOUNT"))));
   const std::string path = making.arguments.text("details");
   CIRCULA_TRY(const auto details, read_account_details(path));
   const std::string payee = making.names.described(text_at(making.body, "payee"));
-  if (text_at(object_at(account, "account"), "digest") != text_at(details.digest, "digest")) {
+  if (account.account().digest() != text_at(details.digest, "digest")) {
     return error(Code::E_USAGE, UserMessage("the details in {} differ from those that {} registered as {}; "
                                             "contact the payee through a trusted channel before confirming",
                                             path, payee, quoted_text(account_name(account))));
   }
-  CIRCULA_TRY(check_last_four(details, text_at(account, "last_four"), path));
+  CIRCULA_TRY(check_last_four(details, account.last_four(), path));
   making.body["account"] = details.digest;
   if (!making.shell.json())
     making.shell.terminal().note(tr("The details in {} match those that {} registered as {}.", path, payee,
@@ -165,8 +168,9 @@ Result<void> confirm_account(Making& making) {
 
 Result<void> withdraw_account(Making& making) {
   CIRCULA_TRY(find_exchange(making));
-  CIRCULA_TRY(const auto account, only_account_named(making, making.arguments.text("ACCOUNT")));
-  making.body["account"] = object_at(account, "account");
+  CIRCULA_TRY(const auto account,
+              api::as<api::PayoutAccount>(only_account_named(making, making.arguments.text("ACCOUNT"))));
+  making.body["account"] = account.account();
   return {};
 }
 

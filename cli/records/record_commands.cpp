@@ -4,6 +4,7 @@
 #include <deque>
 
 #include "cli/records/record_kind.h"
+#include "cli/records/text_fields.h"
 #include "cli/shell/command.h"
 #include "cli/shell/duration.h"
 #include "cli/submit/draft_answer.h"
@@ -294,6 +295,12 @@ struct MadeCommands {
   std::span<const Option> keep(const RecordKind& kind, std::span<const Option> more) {
     std::vector<Option>& all = options.emplace_back(options_of(kind));
     for (const Field& field : kind.fields) {
+      if (const auto own = std::ranges::find(all, field.name, &Option::name);
+          own != all.end() &&
+          (field.form == Form::kText || field.form == Form::kName || field.form == Form::kTexts)) {
+        own->help_message = &messages.emplace_back(help_with_limit(kind, field));
+        own->help = own->help_message->text();
+      }
       const auto preferred = std::ranges::find(all, preferred_spelling(field), &Option::name);
       if (preferred != all.end() && field.otherwise == kNeeded) {
         preferred->help_message =

@@ -6,8 +6,8 @@ namespace {
 
 constexpr Field kCatalogueContentFields[] = {
     {"--code", "CODE", "Your organisation's own identifier for the entry", "code", Form::kName, kNeeded},
-    {"--name", "TEXT", "Name of the data (at most 300 bytes)", "name", Form::kName, kNeeded},
-    {"--summary", "TEXT", "Describe the data (at most 4,000 bytes)", "summary", Form::kName},
+    {"--name", "TEXT", "Name of the data", "name", Form::kName, kNeeded},
+    {"--summary", "TEXT", "Describe the data", "summary", Form::kName},
     {"--data-items", "NAMES", "Names of up to 64 data items, such as time,road,speed", "data_items",
      Form::kTexts},
     {"--attribute", "SHARING", "Sharing attribute, for departments: unconditional, conditional or not_shared",
@@ -26,8 +26,7 @@ constexpr Field kCatalogueContentFields[] = {
     {"--updates", "FREQUENCY",
      "Update frequency: real_time, hourly, daily, weekly, monthly, quarterly, yearly, irregular or never",
      "update_frequency"},
-    {"--coverage", "TEXT", "Area, period and population covered (at most 200 bytes)", "coverage",
-     Form::kName},
+    {"--coverage", "TEXT", "Area, period and population covered", "coverage", Form::kName},
     {"--landing-page", "URL", "Link to a web page about the data", "landing_page"},
 };
 
@@ -36,8 +35,7 @@ constexpr Field kCatalogueEntryId = {"ENTRY",       "",     "Catalogue entry (en
 // The default is not the newest revision, which the provider could submit after the regulator has read the entry.
 constexpr Field kReviewedRevision = {
     "--revision", "N", "Revision that you have reviewed (default: 1)", "revision", Form::kNumber, "1"};
-constexpr Field kSharingReason = {"--reason", "TEXT",      "Give the reason (at most 500 bytes)",
-                                  "reason",   Form::kText, kNeeded};
+constexpr Field kSharingReason = {"--reason", "TEXT", "Give the reason", "reason", Form::kText, kNeeded};
 constexpr Field kCatalogueRetireFields[] = {kCatalogueEntryId};
 constexpr Field kCataloguePublishFields[] = {kCatalogueEntryId, kReviewedRevision};
 constexpr Field kCatalogueReturnFields[] = {kCatalogueEntryId, kReviewedRevision, kSharingReason};
@@ -49,8 +47,7 @@ constexpr Field kShareRequestFields[] = {
      Form::kCodes, kNeeded},
     {"--basis", "FILE", "Document that establishes your legal duty; only its digest is recorded", "basis",
      Form::kFile, kNeeded},
-    {"--scenario", "TEXT", "Describe how you will use the data (at most 1,000 bytes)", "scenario",
-     Form::kText, kNeeded},
+    {"--scenario", "TEXT", "Describe how you will use the data", "scenario", Form::kText, kNeeded},
     {"--modes", "MODES", "Delivery modes, from those that the entry lists", "terms.modes", Form::kEnums,
      kNeeded},
     {"--through", "DAY", "Last day of use", "terms.to", Form::kTime, kNeeded},
@@ -68,8 +65,7 @@ constexpr Field kShareGrantFields[] = {
      "terms.retention_days", Form::kNumber},
 };
 constexpr Field kShareAskFields[] = {
-    kShareId,
-    {"--reason", "TEXT", "List all missing documents (at most 500 bytes)", "reason", Form::kText, kNeeded}};
+    kShareId, {"--reason", "TEXT", "List all missing documents", "reason", Form::kText, kNeeded}};
 constexpr Field kShareCompleteFields[] = {
     kShareId, {"--document", "FILE", kAttestDocument.help, "document", Form::kFile, kNeeded}};
 constexpr Field kShareExtendFields[] = {
@@ -79,12 +75,10 @@ constexpr Field kShareExtendFields[] = {
 constexpr Field kShareProvidedFields[] = {
     kShareId, {"--document", "FILE", kAttestDocument.help, "document", Form::kFile}};
 constexpr Field kShareCorrectFields[] = {
-    kShareId,
-    {"--reason", "TEXT", "Describe the defect (at most 500 bytes)", "reason", Form::kText, kNeeded}};
+    kShareId, {"--reason", "TEXT", "Describe the defect", "reason", Form::kText, kNeeded}};
 constexpr Field kShareCorrectedFields[] = {
     kShareId,
-    {"--reason", "TEXT", "Describe the correction, or why none is needed (at most 500 bytes)", "reason",
-     Form::kText, kNeeded}};
+    {"--reason", "TEXT", "Describe the correction, or why none is needed", "reason", Form::kText, kNeeded}};
 constexpr Field kShareReasonFields[] = {kShareId, kSharingReason};
 constexpr Field kShareResumeFields[] = {kShareId};
 constexpr Field kUseReportFields[] = {

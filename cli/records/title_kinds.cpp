@@ -117,17 +117,16 @@ constexpr Field kTitle = {"TITLE",          "",     "Asset or product id (as-…
 constexpr Field kAssetTitle = {"ASSET", "", "Asset id (as-…)", "subject", Form::kAnyObject, kNeeded};
 constexpr Field kRequest = {"REQUEST", "", "Request id (tr-…)", "title_request", Form::kObject, kNeeded};
 constexpr Field kObjectionId = {"OBJECTION", "", "Objection id (ob-…)", "objection", Form::kObject, kNeeded};
-constexpr Field kWhy = {"--reason", "TEXT",      "Give the reason (at most 200 bytes)",
-                        "reason",   Form::kText, kNeeded};
+constexpr Field kWhy = {"--reason", "TEXT", "Give the reason", "reason", Form::kText, kNeeded};
 constexpr Field kEvidence = {"--evidence", "FILE", "Supporting evidence; the ledger stores only its digest",
                              "evidence", Form::kFile};
 
 constexpr Field kApplyFields[] = {
-    {"--title", "TEXT", "Name the asset (at most 40 characters)", "title", Form::kName, kChecked},
+    {"--title", "TEXT", "Name the asset", "title", Form::kName, kChecked},
     custom({"--content", "FILE", "Read the data from FILE; the ledger stores only its digest", "content",
             Form::kFile, kChecked}),
     kApiEndpoint,
-    {"--summary", "TEXT", "Describe the data (at most 400 characters)", "summary"},
+    {"--summary", "TEXT", "Describe the data", "summary"},
     {"--applicants", "@ORGS", "All applicants, including your organisation; each must sign", "/applicants",
      Form::kOrganisations, kOwnOrganisation},
     {"--basis", "BASIS", "Legal basis: own (default), agreement, derived, published, fused or entrusted",
@@ -159,8 +158,8 @@ constexpr Field kApplyFields[] = {
 };
 constexpr Field kChangeFields[] = {
     kAssetTitle,
-    {"--title", "TEXT", "Name the asset (at most 40 characters)"},
-    {"--summary", "TEXT", "Describe the data (at most 400 characters)"},
+    {"--title", "TEXT", "Name the asset"},
+    {"--summary", "TEXT", "Describe the data"},
     {"--region", "CODE", "Region code (GB/T 2260)"},
     {"--industry", "CODE", "Industry code (GB/T 4754)"},
     {"--update", "RHYTHM", "Update frequency: once, day, week, month or stream"},
@@ -197,7 +196,7 @@ constexpr Field kAdoptFields[] = {
     {"--holding", "@ORG=PPM", "Holders of the right to hold (H)", "holding", Form::kShares},
     {"--use", "@ORG=PPM", "Holders of the right to use (U)", "use", Form::kShares},
     {"--operation", "@ORG=PPM", "Holders of the right to operate (O)", "operation", Form::kShares},
-    {"--title", "TEXT", "Name the asset (at most 200 bytes)", "description.title", Form::kName, kNeeded},
+    {"--title", "TEXT", "Name the asset", "description.title", Form::kName, kNeeded},
     custom({"--content", "FILE", "Read the data from FILE; the ledger stores only its digest",
             "description.content", Form::kFile, kChecked}),
     kApiEndpoint,
@@ -220,16 +219,15 @@ constexpr Field kObjectFields[] = {
     kTitle,
     {"--ground", "GROUND", "Ground for the objection: ownership, source, privacy, content or public_interest",
      "ground", Form::kText, kNeeded},
-    {"--note", "TEXT", "Give an explanation (at most 400 bytes)", "note"},
+    {"--note", "TEXT", "Give an explanation", "note"},
     kEvidence,
 };
-constexpr Field kReplyFields[] = {
-    kObjectionId, {"--note", "TEXT", "Give an explanation (at most 400 bytes)", "note"}, kEvidence};
+constexpr Field kReplyFields[] = {kObjectionId, {"--note", "TEXT", "Give an explanation", "note"}, kEvidence};
 constexpr Field kObjectionFields[] = {kObjectionId};
 constexpr Field kResolveFields[] = {
     kObjectionId,
     {"--uphold", "", "Uphold the objection, ending the application or certificate", "upheld", Form::kFlag},
-    {"--reason", "TEXT", "Give an explanation (at most 400 bytes)", "reason", Form::kText, kNeeded},
+    {"--reason", "TEXT", "Give an explanation", "reason", Form::kText, kNeeded},
     {"--document", "FILE", "Ruling or case file; required with --uphold", "document", Form::kFile},
 };
 constexpr Field kFreezeFields[] = {

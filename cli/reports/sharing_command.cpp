@@ -8,6 +8,7 @@
 #include "cli/statements/statement_csv.h"
 #include "client/files/local_file.h"
 #include "client/nodes/names.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
@@ -19,10 +20,10 @@ namespace circula::cli {
 namespace {
 
 // Rounded half up to one decimal. Empty if nothing was answered.
-std::string mean_answer_days(const boost::json::object& row) {
-  const std::uint64_t answered = number_at(row, "answered");
+std::string mean_answer_days(api::SharingReportDepartmentsItem row) {
+  const std::uint64_t answered = row.answered();
   if (answered == 0) return {};
-  const std::uint64_t tenths = (10 * number_at(row, "answer_days_total") + answered / 2) / answered;
+  const std::uint64_t tenths = (10 * row.answer_days_total() + answered / 2) / answered;
   return fmt::format("{}.{}", tenths / 10, tenths % 10);
 }
 
@@ -32,11 +33,10 @@ std::string sharing_table(const boost::json::array& departments, Names& names) {
                                                tr("Mean days"), tr("Late answers"), tr("Overdue duties"),
                                                tr("Department")}};
   for (const boost::json::value& department : departments) {
-    const boost::json::object& row = object_in(department);
+    const api::SharingReportDepartmentsItem row = department;
     const auto figure = [&row](const char* name) { return std::to_string(number_at(row, name)); };
     table.push_back({figure("received"), figure("pending"), figure("refused"), mean_answer_days(row),
-                     figure("answered_late"), figure("overdue"),
-                     names.described(code_text(text_at(row, "oid")))});
+                     figure("answered_late"), figure("overdue"), names.described(code_text(row.oid()))});
   }
   for (std::size_t column = 0; column + 1 < table.front().size(); ++column) right_align_column(table, column);
   return tr("Sharing requests received by each department (reported by the node, unverified):\n") +
@@ -52,9 +52,8 @@ std::string sharing_csv(const boost::json::array& departments) {
   for (const char* figure : kFigures) cells.emplace_back(figure);
   std::string text = std::string(kCsvBeginning) + csv_row(cells);
   for (const boost::json::value& department : departments) {
-    const boost::json::object& row = object_in(department);
-    cells = {text_at(row, "name"),
-             "organisation " + text_at(row, "oid")};  // a spreadsheet would round a bare code
+    const api::SharingReportDepartmentsItem row = department;
+    cells = {row.name(), "organisation " + row.oid()};  // a spreadsheet would round a bare code
     for (const char* figure : kFigures) cells.push_back(std::to_string(number_at(row, figure)));
     text += csv_row(cells);
   }

@@ -17,6 +17,7 @@
 #include "cli/statements/statement_period.h"
 #include "cli/statements/statement_subjects.h"
 #include "client/files/local_file.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/amount.h"
@@ -326,15 +327,14 @@ void note_share_changes(Shell& shell, NodeClient& client, const std::string& oid
                                              percent_encoded(ledger::format_time(whole.from)),
                                          "subjects");
   if (!agreements) return shell.terminal().note(tr("The node did not say whether any share has changed."));
-  for (const boost::json::value& agreement : *agreements) {
-    for (const boost::json::value& task : array_at(object_in(agreement), "tasks")) {
-      const std::string from = text_at(object_at(object_in(task), "scope"), "from");
-      if (text_at(object_in(task), "action") == "review_shares" &&
-          (!period || from < ledger::format_time(whole.to)))
+  for (const api::TaskSubject agreement : *agreements) {
+    for (const auto& task : agreement.tasks()) {
+      const std::string from = task.scope().from();
+      if (task.action() == "review_shares" && (!period || from < ledger::format_time(whole.to)))
         shell.terminal().note(
             tr("The node reports that the agreement {} changes or ends the payee's share from {}, without "
                "its signature (unverified).",
-               text_at(object_in(agreement), "id"), date_text(from)));
+               agreement.id(), date_text(from)));
     }
   }
 }

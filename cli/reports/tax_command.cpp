@@ -11,6 +11,7 @@
 #include "cli/statements/statement_period.h"
 #include "client/files/local_file.h"
 #include "client/nodes/names.h"
+#include "client/nodes/responses.h"
 #include "client/proofs/current_checkpoint.h"
 #include "client/text/amount.h"
 #include "client/text/columns.h"
@@ -52,10 +53,10 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(const auto now, ask_now());
   const bool is_over = period.to <= now;
   const std::string from = ledger::format_time(period.from), to = ledger::format_time(period.to);
-  CIRCULA_TRY(const auto report,
-              client.get("/v1/reports/tax?exchange=" + exchange + "&from=" + from + "&to=" + to));
+  CIRCULA_TRY(const auto report, api::as<api::TaxReport>(client.get("/v1/reports/tax?exchange=" + exchange +
+                                                                    "&from=" + from + "&to=" + to)));
 
-  const boost::json::array& sellers = array_at(report, "sellers");
+  const auto sellers = report.sellers();
   std::string text = checkpoint ? checkpoint_heading(*checkpoint) : "";
   if (!is_over) text += tr("Provisional: the period has not ended, so more lines may follow.\n");
   text += tr("Sales at {} from {} to {}, as reported by the node (unverified)\n", names.described(exchange),
@@ -64,12 +65,12 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
       {tr("Seller"), tr("Number of sales"), tr("Gross sales"), tr("Amount refunded")}};
   std::string csv = std::string(kCsvBeginning) + csv_row({"First day", "Last day", "Seller", "Code", "Sales",
                                                           "Sold", "Refunded", "Currency", "Status"});
-  for (const boost::json::value& seller : sellers) {
-    const boost::json::object& row = object_in(seller);
-    const std::string oid = text_at(row, "seller"), currency = text_at(row, "currency");
+  for (const auto& seller : sellers) {
+    const auto row = seller;
+    const std::string oid = row.seller(), currency = row.currency();
     CIRCULA_TRY(const auto sales, count_at(row, "sales"));
-    CIRCULA_TRY(const auto sold, amount_at(row, "sold_minor"));
-    CIRCULA_TRY(const auto refunded, amount_at(row, "refunded_minor"));
+    CIRCULA_TRY(const auto sold, row.sold_minor());
+    CIRCULA_TRY(const auto refunded, row.refunded_minor());
     table.push_back({names.described(oid), std::to_string(sales), amount_text(sold, currency),
                      amount_text(refunded, currency)});
     if (!arguments.has("output")) continue;
@@ -86,8 +87,11 @@ Result<int> tax_report(Shell& shell, const Arguments& arguments) {
     CIRCULA_TRY(write_text(path, csv));
     text += tr("Saved {}\n", path);
   }
-  boost::json::object answer{
-      {"exchange", exchange}, {"from", from}, {"to", to}, {"period_is_over", is_over}, {"sellers", sellers}};
+  boost::json::object answer{{"exchange", exchange},
+                             {"from", from},
+                             {"to", to},
+                             {"period_is_over", is_over},
+                             {"sellers", array_at(report, "sellers")}};
   if (checkpoint) answer["checkpoint"] = checkpoint_json(*checkpoint);
   answer["unverified"] = boost::json::array{"exchange", "sellers"};
   shell.answer("tax_report", answer, text);

@@ -11,6 +11,7 @@
 #include "cli/sale/sale_run.h"
 #include "cli/sale/subscription_terms.h"
 #include "cli/summaries/summary.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/amount.h"
 #include "client/text/date_text.h"
@@ -62,9 +63,8 @@ Result<std::vector<std::string>> products_titled(SaleRun& run, const std::string
   CIRCULA_TRY(const auto found,
               run.self().client.get_all("/v1/search?kind=product&q=" + percent_encoded(title), "found"));
   std::vector<std::string> ids;
-  for (const boost::json::value& one : found) {
-    if (text_at(object_in(one), "kind") == "product" && text_at(object_in(one), "title") == title)
-      ids.push_back(text_at(object_in(one), "id"));
+  for (const api::FoundObject one : found) {
+    if (one.kind() == "product" && one.title() == title) ids.push_back(one.id());
   }
   return ids;
 }

@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "crypto/try.h"
 #include "ledger/message_view.h"
@@ -27,11 +28,11 @@ boost::json::array values_in_body(const ledger::proto::Record& record,
 Result<std::vector<ListedSubject<ApprovalState>>> requests_of(Party& party) {
   const std::string target = "/v1/related?kind=approval&to=org/" + party.oid();
   CIRCULA_TRY(auto requests, list_subjects<ApprovalState>(party.client, target + "&open=1"));
-  CIRCULA_TRY(const auto newest, party.client.get(target));
-  for (const boost::json::value& request : array_at(newest, "subjects")) {
-    CIRCULA_TRY(auto state, decode_subject<ApprovalState>(object_in(request)));
+  CIRCULA_TRY(const auto newest, api::as<api::Related>(party.client.get(target)));
+  for (const auto& request : newest.subjects()) {
+    CIRCULA_TRY(auto state, decode_subject<ApprovalState>(request));
     if (state.status() == ledger::proto::APPROVAL_STATUS_DECLINED)
-      requests.push_back({text_at(object_in(request), "id"), std::move(state), {}});
+      requests.push_back({request.id(), std::move(state), {}});
   }
   return requests;
 }

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 #include <thread>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/nodes/subjects.h"
 #include "client/text/language.h"
@@ -58,12 +59,12 @@ Result<ledger::KeyHandle> active_key(NodeClient& client, const Home& home, const
   for (const StoredKey& key : own) {
     if (keys.size() < ledger::kEntitlementQuestionsMax) keys.push_back(key.key);
   }
-  CIRCULA_TRY(const auto answer, ask_entitlements(client, {}, keys, Freshness::kCurrent));
+  CIRCULA_TRY(const auto answer,
+              api::as<api::Entitlements>(ask_entitlements(client, {}, keys, Freshness::kCurrent)));
   for (std::size_t at = 0; at < keys.size(); ++at) {
-    if (check_allowed(object_in(array_at(answer, "keys")[at])))
-      return open_key(client.context(), own[at].path);
+    if (check_allowed(answer.keys()[at])) return open_key(client.context(), own[at].path);
   }
-  return check_allowed(object_in(array_at(answer, "keys").front())).error();
+  return check_allowed(answer.keys().front()).error();
 }
 
 Result<std::string> named_deal(Names& names, const Arguments& arguments) {
@@ -78,11 +79,11 @@ Result<std::string> named_deal(Names& names, const Arguments& arguments) {
 Result<void> await_files(NodeClient& client, const std::string& id, std::chrono::seconds patience) {
   const auto deadline = std::chrono::steady_clock::now() + patience;
   for (bool is_first = true;; is_first = false) {
-    CIRCULA_TRY(const auto answer, ask_entitlements(client, {&id, 1}, {}, Freshness::kCurrent));
-    const boost::json::object& entitlement = object_in(array_at(answer, "entitlements").front());
-    auto allowed = check_allowed(object_at(entitlement, "files"));
-    if (!allowed && allowed.error().code == Code::E_SCOPE_EXCEEDS &&
-        flag_at(object_at(entitlement, "api"), "allowed"))
+    CIRCULA_TRY(const auto answer,
+                api::as<api::Entitlements>(ask_entitlements(client, {&id, 1}, {}, Freshness::kCurrent)));
+    const auto entitlement = answer.entitlements().front();
+    auto allowed = check_allowed(entitlement.files());
+    if (!allowed && allowed.error().code == Code::E_SCOPE_EXCEEDS && entitlement.api().allowed())
       return error(Code::E_SCOPE_EXCEEDS,
                    UserMessage("{} is for an API, not a file; create a key with `circula token {}`", id, id));
     if (allowed || allowed.error().code != Code::E_NOT_DELIVERED || !id.starts_with("ct-")) return allowed;

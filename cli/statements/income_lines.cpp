@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 #include "crypto/try.h"
 #include "ledger/format/json_view.h"
 #include "ledger/proof/statement.h"
@@ -15,28 +16,27 @@ namespace {
 // The lines of one entry, each with what made it.
 void add_lines(const ledger::StatementEntry<ledger::proto::IncomeBooked>& entry,
                const ledger::ObjectKindOf& kind_of, boost::json::array& lines) {
-  const boost::json::object booked =
-      ledger::json_view(entry.booked, {.with_defaults = true, .kinds = {}, .kind_of = &kind_of});
-  for (const boost::json::value& item : array_at(booked, "lines")) {
-    const boost::json::object& line = item.get_object();
+  const api::Response<api::IncomeBooked> booked(
+      ledger::json_view(entry.booked, {.with_defaults = true, .kinds = {}, .kind_of = &kind_of}));
+  for (const auto& line : booked.lines()) {
     lines.push_back(
         boost::json::object{{"entry", std::to_string(entry.log_index)},
                             {"seq", std::to_string(entry.seq)},
                             {"posted", ledger::format_time_ms(entry.time_ms)},
-                            {"cause", text_at(booked, "cause")},
-                            {"settle", text_at(booked, "event")},
-                            {"contract", text_at(booked, "contract")},
-                            {"payer", text_at(booked, "payer")},
-                            {"event_time", text_at(booked, "event_time")},
-                            {"late", flag_at(booked, "late")},
-                            {"path", text_at(line, "path")},
-                            {"line", number_at(line, "line")},
-                            {"product", text_at(line, "product")},
-                            {"agreement", text_at(line, "agreement") + "@" + text_at(line, "version")},
-                            {"step", number_at(line, "step")},
-                            {"kind", text_at(line, "kind")},
-                            {"for", text_at(line, "for_party")},
-                            {"went", text_at(line, "went")},
+                            {"cause", booked.cause().text},
+                            {"settle", booked.event()},
+                            {"contract", booked.contract()},
+                            {"payer", booked.payer()},
+                            {"event_time", booked.event_time()},
+                            {"late", booked.late()},
+                            {"path", line.path()},
+                            {"line", line.line()},
+                            {"product", line.product()},
+                            {"agreement", line.agreement() + "@" + std::to_string(line.version())},
+                            {"step", line.step()},
+                            {"kind", line.kind().text},
+                            {"for", line.for_party()},
+                            {"went", line.went().text},
                             {"amount_minor", text_at(line, "amount_minor")}});
   }
 }

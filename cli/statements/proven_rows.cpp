@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/proofs/current_checkpoint.h"
 #include "client/proofs/current_voters.h"
@@ -19,12 +20,10 @@ using MaybePeriod = std::optional<ledger::Period>;
 using StatementRows = std::vector<ledger::StatementRow>;
 
 Result<void> append_rows(const boost::json::array& list, StatementRows& rows) {
-  for (const boost::json::value& item : list) {
-    const boost::json::object& row = object_in(item);
-    auto effect = crypto::from_base64url(text_at(row, "bytes"));
+  for (const api::HistoryRow row : list) {
+    auto effect = crypto::from_base64url(row.bytes());
     if (!effect) return error(Code::E_FORMAT, "the node sent a malformed effect");
-    rows.push_back(
-        {number_at(row, "seq"), number_at(row, "index"), number_at(row, "time_ms"), std::move(*effect)});
+    rows.push_back({row.seq(), row.index(), row.time_ms(), std::move(*effect)});
   }
   return {};
 }
@@ -95,8 +94,8 @@ Result<ledger::Seconds> ledger_time(NodeClient& client) {
     CIRCULA_TRY(const auto current, current_checkpoint(client));
     return static_cast<ledger::Seconds>(current.as_of_ms / 1000);
   }
-  CIRCULA_TRY(auto clock, client.get("/v1/clock"));
-  return static_cast<ledger::Seconds>(number_at(clock, "ledger_time_ms") / 1000);
+  CIRCULA_TRY(auto clock, api::as<api::LedgerTime>(client.get("/v1/clock")));
+  return static_cast<ledger::Seconds>(clock.ledger_time_ms() / 1000);
 }
 
 Result<ProvenRows> proven_rows(NodeClient& client, const ledger::SubjectKey& subject,

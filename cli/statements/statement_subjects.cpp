@@ -5,6 +5,7 @@
 #include <set>
 
 #include "cli/shell/currency_option.h"
+#include "client/nodes/responses.h"
 #include "crypto/try.h"
 #include "ledger/values/nearest_name.h"
 
@@ -63,8 +64,8 @@ Result<void> add_other_currencies(NodeClient& client, StatementSubjects& subject
   if (!list) list = client.get_all("/v1/subjects?limit=1000&prefix=bank/", "subjects");
   if (!list) return list.error();
   std::set<ledger::SubjectKey> others;
-  for (const boost::json::value& item : *list) {
-    const std::string key = text_at(object_in(item), "subject");
+  for (const api::ListedSubject item : *list) {
+    const std::string key = item.subject();
     others.insert(prefix + key.substr(key.rfind('/') + 1));
   }
   others.erase(first);

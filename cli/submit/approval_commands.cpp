@@ -14,6 +14,7 @@
 #include "client/drafts/inbox.h"
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"
+#include "client/nodes/responses.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
@@ -86,13 +87,13 @@ Result<void> review_inbox_draft(Shell& shell, const DraftFile& draft, const std:
 // A draft's signers are fixed, so one that omits a required signer would fail after all the others have signed.
 Result<void> check_lists_all_signers(InboxSession& session, const DraftFile& draft) {
   if (session.options.anyway) return {};
-  const auto dry = dry_run(session.client, draft, Freshness::kLatest);
+  const auto dry = api::as<api::DryRunRecordsItem>(dry_run(session.client, draft, Freshness::kLatest));
   if (!dry) return {};
-  for (const boost::json::value& item : array_at(*dry, "requirements")) {
-    if (flag_at(object_in(item), "met")) continue;
+  for (const auto& item : dry->requirements()) {
+    if (item.met()) continue;
     return error(Code::E_DRAFT,
                  UserMessage("the draft omits a required signer from {}; create a new draft, or use --anyway",
-                             code_text(text_at(object_in(item), "oid"))));
+                             code_text(item.oid())));
   }
   return {};
 }

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "client/nodes/names.h"
+#include "client/nodes/responses.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
@@ -20,27 +21,26 @@ std::string rules_row(const std::string& label, const std::string& text) {
   return align_left(label, kLabelColumns) + text + "\n";
 }
 
-std::string agreed_text(Names& names, const boost::json::object& agreed) {
+std::string agreed_text(Names& names, api::RulesAgreed agreed) {
   std::set<std::string> organisations;
-  for (const boost::json::value& officer : array_at(agreed, "signed"))
-    organisations.insert(names.described(text_at(object_in(officer), "oid")));
+  for (const auto& officer : agreed.signed_()) organisations.insert(names.described(officer.oid()));
   std::string signed_for;
   for (const std::string& one : organisations) signed_for += (signed_for.empty() ? "" : ", ") + one;
-  const std::string number = text_at(agreed, "number"), from = text_at(agreed, "from");
+  const std::string number = std::to_string(agreed.number()), from = agreed.from();
   return rules_row(tr("agreed"), signed_for.empty()
                                      ? tr("rules {} from {}, decided by the members", number, from)
                                      : tr("rules {} from {}, signed by {}", number, from, signed_for)) +
-         rules_row(tr("waits for"), shown_sentence(translated_report(text_at(agreed, "waits_for"))));
+         rules_row(tr("waits for"), shown_sentence(translated_report(agreed.waits_for())));
 }
 
 // How the chain gets to the next rules, when the node's program has them and nobody has planned the step.
-std::string next_text(Shell& shell, NodeClient& client, const boost::json::object& rules) {
-  const auto status = client.get("/v1/status");
+std::string next_text(Shell& shell, NodeClient& client, api::Rules rules) {
+  const auto status = api::as<api::Status>(client.get("/v1/status"));
   if (!status) return {};
-  std::uint64_t next = number_at(rules, "known");
-  if (!flag_at(*status, "rehearsal")) next = std::min<std::uint64_t>(next, ledger::kProductionRules);
-  if (next <= number_at(rules, "in_force")) return {};
-  if (!ledger::are_production_rules(next) && !flag_at(*status, "rehearsal"))
+  std::uint64_t next = rules.known();
+  if (!status->rehearsal()) next = std::min<std::uint64_t>(next, ledger::kProductionRules);
+  if (next <= rules.in_force()) return {};
+  if (!ledger::are_production_rules(next) && !status->rehearsal())
     return rules_row(tr("next"), translated(ledger::unapproved_rules_text(next)));
   return rules_row(tr("next"), tr("rules {}: start the upgrade with `{}`", next,
                                   shell.next_command({"rules", "upgrade"})));
@@ -50,7 +50,7 @@ Result<int> answer_rules(Shell& shell, NodeClient& client, const Result<boost::j
   if (!rules) return rules.error();
   CIRCULA_TRY(auto home, shell.home());
   Names names(client, home);
-  const boost::json::object& agreed = object_at(*rules, "agreed");
+  const api::RulesAgreed agreed = object_at(*rules, "agreed");
   shell.answer("rules", *rules,
                rules_row(tr("in force"), tr("rules {}; the node supports up to rules {}",
                                             text_at(*rules, "in_force"), text_at(*rules, "known"))) +

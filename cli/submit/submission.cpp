@@ -15,6 +15,7 @@
 #include "client/drafts/known_outcome.h"
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"
+#include "client/nodes/responses.h"
 #include "client/proofs/current_checkpoint.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/columns.h"
@@ -66,8 +67,8 @@ std::string object_made(const std::string& receipt, const std::string& record_id
   return other;
 }
 
-std::optional<Code> outcome_in(const boost::json::object& row) {
-  return ledger::code_from_number(static_cast<std::uint16_t>(number_at(row, "outcome")));
+std::optional<Code> outcome_in(api::RecordOutcome row) {
+  return ledger::code_from_number(static_cast<std::uint16_t>(row.outcome()));
 }
 
 // Whether the receipt shows this record with the outcome that the node told. E_PROOF when it shows something
@@ -171,11 +172,11 @@ bool is_screened_out(const Error& problem, const OutboxEntry& entry) {
 // That the ledger has passed the last record's expiry: no later block takes it. A node that says so too early
 // is found out by the clock here; on a scripted chain only the node knows.
 bool has_expired(NodeClient& client, const ledger::Envelope& envelope) {
-  const auto clock = client.get("/v1/clock");
+  const auto clock = api::as<api::LedgerTime>(client.get("/v1/clock"));
   if (!clock) return false;
-  const std::uint64_t ledger_ms = number_at(*clock, "ledger_time_ms");
+  const std::uint64_t ledger_ms = clock->ledger_time_ms();
   const std::uint64_t now_ms =
-      text_at(*clock, "clock") == "scripted" ? ledger_ms : std::min(ledger_ms, node::wall_ms());
+      clock->clock() == "scripted" ? ledger_ms : std::min(ledger_ms, node::wall_ms());
   return std::ranges::all_of(envelope.records(), [now_ms](const ledger::SignedRecord& record) {
     return record.fields.expires_at_ms() <= now_ms;
   });
@@ -315,17 +316,16 @@ void close_entry(Shell& shell, const OutboxEntry& entry, const Sent& sent) {
   if (text_at(sent.answer, "status") != "final") mark_as_told(entry);
 }
 
-Result<void> outcome_of(const boost::json::object& answer) {
-  for (const boost::json::value& item : array_at(answer, "records")) {
-    if (!item.is_object()) continue;
-    const boost::json::object& row = object_in(item);
+Result<void> outcome_of(api::Submission answer) {
+  for (const api::RecordOutcome& row : answer.records()) {
+    if (row.empty()) continue;
     const auto code = outcome_in(row);
     if (code == Code::E_OK) continue;
     const UserMessage fact("record {}… was refused, and the refusal is in the log",
-                           text_at(row, "record").substr(0, 16));
+                           row.record().substr(0, 16));
     const UserMessage cause = node::detail_at(row);
     return error(code.value_or(Code::E_TYPE), cause.empty() ? fact : UserMessage("{}: {}", fact, cause),
-                 text_at(row, "field"));
+                 row.field());
   }
   return {};
 }
@@ -388,15 +388,16 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
   const std::string status = text_at(answer, "status");
   for (const boost::json::value& item : array_at(answer, "records")) {
     if (!item.is_object()) continue;
-    const boost::json::object& row = object_in(item);
-    const bool good = number_at(row, "outcome") == 0;
-    const std::string outcome = text_at(row, "code") == "E_OK" ? tr("succeeded") : text_at(row, "code");
+    const api::RecordOutcome row = item;
+    const bool good = row.outcome() == 0;
+    const std::string outcome = row.code() == "E_OK" ? tr("succeeded") : row.code();
     const bool proven = text_at(row, "not_verified").empty();
-    text += tr("{} {}  {}  entry {}\n",
-               (!good    ? terminal.bad()
-                : proven ? terminal.good()
-                         : terminal.attention()),
-               status, (text_at(row, "id").empty() ? outcome : text_at(row, "id")), text_at(row, "index"));
+    text +=
+        tr("{} {}  {}  entry {}\n",
+           (!good    ? terminal.bad()
+            : proven ? terminal.good()
+                     : terminal.attention()),
+           status, (text_at(row, "id").empty() ? outcome : text_at(row, "id")), std::to_string(row.index()));
     if (!proven) text.insert(text.size() - 1, "  " + tr("(unverified)"));
     if (const std::string says = text_at(row, "says"); !says.empty())
       text += "  " +
@@ -406,9 +407,9 @@ std::string submission_text(const Terminal& terminal, const Home& home, const bo
     if (good && status == "final" && flag_at(row, "verified"))
       text += tr("  The record succeeded and is final: a quorum of voters has confirmed it.\n");
     if (status != "final") text += tr("  Not final yet. Run `circula submit --resume` to get the receipt.\n");
-    text += submission_row(tr("record"), text_at(row, "record"));
+    text += submission_row(tr("record"), row.record());
     if (!home.context.empty()) text += submission_row(tr("context"), home.context);
-    const std::string receipt = text_at(row, "receipt");
+    const std::string receipt = row.receipt();
     if (!receipt.empty() && !receipt.starts_with("/v1/")) {
       std::vector<std::string> verify{"verify", receipt};
       if (const std::string& policy = home.settings.policy; !policy.empty()) {

@@ -12,6 +12,7 @@
 #include "client/drafts/drafting.h"
 #include "client/drafts/outbox.h"
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 
 namespace circula::cli {
 
@@ -71,7 +72,7 @@ void add_words(const ledger::Envelope& envelope, const Telling& telling, boost::
                                        const SubmitOptions& options);
 
 // The error of the first record whose outcome is not 0.
-[[nodiscard]] Result<void> outcome_of(const boost::json::object& answer);
+[[nodiscard]] Result<void> outcome_of(api::Submission answer);
 [[nodiscard]] std::string submission_text(const Terminal& terminal, const Home& home,
                                           const boost::json::object& answer);
 

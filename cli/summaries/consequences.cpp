@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
@@ -11,19 +12,16 @@
 
 namespace circula::cli {
 
-std::string consequence_rows(const boost::json::object& dry_run, const SummarySource& source,
-                             std::size_t width) {
+std::string consequence_rows(api::DryRunRecordsItem dry_run, const SummarySource& source, std::size_t width) {
   std::string rows;
-  for (const boost::json::value& item : array_at(dry_run, "hazards")) {
-    const boost::json::object& hazard = object_in(item);
-    if (hazard.contains("unless_served")) continue;
-    const std::string text = tr("Hazard {}: {}.", code_text(text_at(hazard, "name")),
-                                shown_sentence(translated(node::detail_at(hazard))));
+  for (const auto& hazard : dry_run.hazards()) {
+    if (hazard.has_unless_served()) continue;
+    const std::string text =
+        tr("Hazard {}: {}.", code_text(hazard.name()), shown_sentence(translated(node::detail_at(hazard))));
     rows += "    " + advice_rows(text, {4, 6, width}) + "\n";
   }
-  for (const boost::json::value& item : array_at(dry_run, "consequences")) {
-    const boost::json::object& one = object_in(item);
-    const std::string kind = "kind." + text_at(one, "kind"), code = "consequence." + text_at(one, "code");
+  for (const auto& one : dry_run.consequences()) {
+    const std::string kind = "kind." + one.kind(), code = "consequence." + one.code();
     if (!has_summary_phrase(kind) || !has_summary_phrase(code)) continue;
     const std::string text = summary_phrase(
         "labelled",
@@ -34,10 +32,9 @@ std::string consequence_rows(const boost::json::object& dry_run, const SummarySo
 }
 
 bool has_unusual_value(const boost::json::array& dry_runs) {
-  return std::ranges::any_of(dry_runs, [](const boost::json::value& run) {
-    return std::ranges::any_of(array_at(object_in(run), "consequences"), [](const boost::json::value& one) {
-      return text_at(object_in(one), "kind") == "unusual";
-    });
+  return std::ranges::any_of(dry_runs, [](api::DryRunRecordsItem run) {
+    return std::ranges::any_of(run.consequences(),
+                               [](api::Consequence one) { return one.kind() == "unusual"; });
   });
 }
 

@@ -5,11 +5,12 @@
 #include <string>
 
 #include "cli/summaries/summary.h"
+#include "client/nodes/responses.h"
 
 namespace circula::cli {
 
 // `dry_run` is one record's result. Codes that this binary does not know are left out.
-[[nodiscard]] std::string consequence_rows(const boost::json::object& dry_run, const SummarySource& source,
+[[nodiscard]] std::string consequence_rows(api::DryRunRecordsItem dry_run, const SummarySource& source,
                                            std::size_t width);
 [[nodiscard]] bool has_unusual_value(const boost::json::array& dry_runs);
 

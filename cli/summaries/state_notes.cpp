@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <set>
 
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
 #include "client/text/terms.h"
@@ -36,29 +37,27 @@ struct StateNotes {
   }
 
   void balance(const json::object& deal, std::string_view owner) {
-    const json::object state = telling.reported("account/avail/" + account(deal, owner));
-    const auto available = amount_at(state, "balance_minor"), taken = amount_at(body, "amount_minor");
+    const api::Response<api::AccountState> state(telling.reported("account/avail/" + account(deal, owner)));
+    const auto available = state.balance_minor(), taken = amount_at(body, "amount_minor");
     if (available && taken && (*available < *taken || *taken < 0))
       add(tr("only {} is available", money(*available, deal)));
   }
 
   void bank_account() {
-    const json::object state = telling.reported("payout_accounts/" + account(body, "payee"));
-    for (const json::value& item : array_at(state, "accounts")) {
-      const json::object& one = object_in(item);
-      if (text_at(object_at(one, "account"), "digest") != text_at(object_at(body, "account"), "digest"))
-        continue;
-      add(tr("the bank account is registered as {}",
-             quoted_text(text_at(one, "bank_name") + " " + text_at(one, "last_four"))));
+    const api::Response<api::PayoutAccountsState> state(
+        telling.reported("payout_accounts/" + account(body, "payee")));
+    for (const auto& one : state.accounts()) {
+      if (one.account().digest() != text_at(object_at(body, "account"), "digest")) continue;
+      add(tr("the bank account is registered as {}", quoted_text(one.bank_name() + " " + one.last_four())));
     }
   }
 
   void milestone() {
-    const json::object contract = related("contract");
-    const json::array& all = array_at(contract, "milestones");
+    const api::Response<api::ContractState> contract(related("contract"));
+    const auto milestones = contract.milestones();
     const std::uint64_t at = number_at(body, "milestone") - 1;
-    if (at >= all.size()) return;
-    if (const auto minor = amount_at(object_in(all[at]), "amount_minor"))
+    if (at >= milestones.size()) return;
+    if (const auto minor = milestones[at].amount_minor())
       add(tr("the milestone's amount is {}", money(*minor, contract)));
   }
 
@@ -70,8 +69,8 @@ struct StateNotes {
     const json::array all = holders(field("right") == "holding" ? "H" : field("right") == "use" ? "U" : "O");
     if (all.empty()) return;
     std::uint64_t held = 0;
-    for (const json::value& holder : all) {
-      if (text_at(object_in(holder), "oid") == field("from")) held = number_at(object_in(holder), "ppm");
+    for (const api::Holder holder : all) {
+      if (holder.oid() == field("from")) held = holder.ppm();
     }
     if (number_at(body, "ppm") > held)
       add(tr("{} holds only {}", telling.organisation(field("from")), summary_phrase("percent", held)));
@@ -79,10 +78,9 @@ struct StateNotes {
 
   void longest_term() {
     if (title().empty()) return;
-    const json::object terms = telling.reported("config/title_terms");
-    add(tr("the title expires after at most {} days", terms.empty()
-                                                          ? ledger::default_title_terms().title_days_max()
-                                                          : number_at(terms, "title_days_max")));
+    const api::Response<api::TitleTerms> terms(telling.reported("config/title_terms"));
+    add(tr("the title expires after at most {} days",
+           terms.empty() ? ledger::default_title_terms().title_days_max() : terms.title_days_max()));
   }
 
   void longest_attestation(const std::string& kind) {
@@ -107,15 +105,15 @@ struct StateNotes {
 
   void changed_entry() {
     const auto id = ledger::catalogue_entry_id(text_at(object_at(body, "author"), "oid"), field("code"));
-    const json::object entry =
-        telling.reported("catalogue/" + ledger::object_text(ledger::ObjectKind::kCatalogue, id));
-    cleared_fields(object_at(entry, entry.contains("content") ? "content" : "proposed"), body);
+    const api::Response<api::CatalogueState> entry(
+        telling.reported("catalogue/" + ledger::object_text(ledger::ObjectKind::kCatalogue, id)));
+    cleared_fields(object_at(entry, entry.has_content() ? "content" : "proposed"), body);
   }
 
   void reviewed_entry() {
-    const json::object entry = related("catalogue");
-    if (entry.contains("proposed") && number_at(entry, "revision") == number_at(body, "revision"))
-      cleared_fields(object_at(entry, "content"), object_at(entry, "proposed"));
+    const api::Response<api::CatalogueState> entry(related("catalogue"));
+    if (entry.has_proposed() && entry.revision() == number_at(body, "revision"))
+      cleared_fields(entry.content(), entry.proposed());
   }
 
   void other_titles(const std::string& asset) {
@@ -124,9 +122,9 @@ struct StateNotes {
     std::set<std::string> others;
     for (const char* list : {"data", "grouped"}) {
       if (text_at(own, list).empty()) continue;
-      const json::object data = telling.reported("data/" + text_at(own, list));
-      for (const json::value& one : array_at(data, "assets")) {
-        if (one.is_string() && one.get_string() != asset) others.emplace(one.get_string());
+      const api::Response<api::DataState> data(telling.reported("data/" + text_at(own, list)));
+      for (const std::string& one : data.assets()) {
+        if (one != asset) others.emplace(one);
       }
     }
     std::erase_if(others, [&](const std::string& other) {
@@ -142,28 +140,28 @@ struct StateNotes {
   }
 
   void other_titles_of_inputs() {
-    const json::object listing = related("listing");
-    const json::object version = telling.reported("product/" + text_at(listing, "product") + "/" +
-                                                  text_at(listing, "product_version"));
-    const json::array& inputs = array_at(object_at(version, "description"), "inputs");
+    const api::Response<api::ListingState> listing(related("listing"));
+    const api::Response<api::ProductVersionState> version(
+        telling.reported("product/" + listing.product() + "/" + std::to_string(listing.product_version())));
+    const auto inputs = version.description().inputs();
     if (!version.empty() && inputs.empty())
       add(tr("the product is only described: none of its data is registered"));
-    for (const json::value& input : inputs) other_titles(text_at(object_in(input), "subject"));
+    for (const auto& input : inputs) other_titles(input.subject());
   }
 
   void title_status() {
-    const json::object state = title();
+    const api::Response<api::TitleState> state(title());
     for (const char* right : {"H", "U", "O"}) {
       const json::array all = holders(right);
       if (all.empty()) continue;
       add(tr("the title is held by {}", summary_phrase("holder", all, telling)));
       break;
     }
-    if (const std::int64_t end = signed_at(state, "ends_s"); end != 0)
+    if (const std::int64_t end = state.ends_s(); end != 0)
       add(tr("its last valid day is {}", summary_phrase("end", end)));
-    if (flag_at(state, "lapsed")) add(tr("the title has lapsed"));
-    if (const json::array& orders = array_at(state, "reg_orders"); !orders.empty())
-      add(tr("the title is FROZEN by regulatory order {}", summary_phrase("id", orders)));
+    if (state.lapsed()) add(tr("the title has lapsed"));
+    if (const auto orders = state.reg_orders(); !orders.empty())
+      add(tr("the title is FROZEN by regulatory order {}", summary_phrase("id", json::value_from(orders))));
     other_titles(field("subject"));
   }
 };
@@ -190,23 +188,22 @@ std::string state_notes(const Summary& summary, const Telling& telling) {
   if (is("PAYOUT/1.order", "PAYOUT/2.order")) notes.balance(summary.fields, "payee");
   if (is("PAYOUT/1.order", "PAYOUT/2.order", "PAYOUT/2.confirm", "PAYOUT/2.withdraw")) notes.bank_account();
   if (is("PAYOUT/1.paid", "PAYOUT/1.returned"))
-    notes.add(payout_freeze_warning(notes.related("payout"), telling));
+    notes.add(payout_freeze_warning(api::Response<api::PayoutState>(notes.related("payout")), telling));
   return summary_phrase("raw;", notes.notes);
 }
 
-std::string payout_freeze_warning(const json::object& payout, const Telling& telling) {
-  if (text_at(payout, "status") != "ordered") return {};
-  const json::object frozen = telling.reported("frozen/" + text_at(payout, "payee"));
-  for (const json::value& item : array_at(frozen, "accounts")) {
-    const json::object& order = object_in(item);
+std::string payout_freeze_warning(api::PayoutState payout, const Telling& telling) {
+  if (payout.status() != "ordered") return {};
+  const api::Response<api::FrozenState> frozen(telling.reported("frozen/" + payout.payee()));
+  for (const auto& order : frozen.accounts()) {
     ledger::proto::FrozenAccounts accounts;
-    accounts.set_exchange(text_at(order, "exchange"));
-    accounts.set_currency(text_at(order, "currency"));
-    if (!ledger::covers(accounts, {text_at(payout, "exchange"), text_at(payout, "currency")})) continue;
+    accounts.set_exchange(order.exchange());
+    accounts.set_currency(order.currency());
+    if (!ledger::covers(accounts, {payout.exchange(), payout.currency()})) continue;
     return tr(
         "the payee's account is FROZEN by regulatory order {} of {}; consult the regulator before "
         "transferring the money",
-        code_text(text_at(order, "reg_order")), telling.organisation(text_at(order, "regulator")));
+        code_text(order.reg_order()), telling.organisation(order.regulator()));
   }
   return {};
 }

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "cli/summaries/telling.h"
+#include "client/nodes/responses.h"
 
 namespace circula::cli {
 
@@ -12,6 +13,6 @@ namespace circula::cli {
 [[nodiscard]] std::string state_notes(const Summary& summary, const Telling& telling);
 
 // Empty unless the payout is pending and the payee's account is frozen.
-[[nodiscard]] std::string payout_freeze_warning(const boost::json::object& payout, const Telling& telling);
+[[nodiscard]] std::string payout_freeze_warning(api::PayoutState payout, const Telling& telling);
 
 }  // namespace circula::cli

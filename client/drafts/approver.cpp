@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "client/text/document_text.h"
 #include "client/text/language.h"
@@ -20,13 +21,13 @@ namespace {
 constexpr std::size_t kApproverTrialsMax = 16;  // each is a dry run, which the node charges to the drafter
 
 // The requirement or detail that describes the missing signer. Empty if none is missing.
-std::string wanted_approver(const boost::json::object& dry_run) {
+std::string wanted_approver(api::DryRunRecordsItem dry_run) {
   static const RE2 missing("must (also )?sign|as a signer");
-  for (const boost::json::value& item : array_at(dry_run, "requirements")) {
-    std::string signer = text_at(object_in(item), "oid");
-    if (!flag_at(object_in(item), "met") && !ledger::check_oid(signer)) return signer;
+  for (const auto& item : dry_run.requirements()) {
+    std::string signer = item.oid();
+    if (!item.met() && !ledger::check_oid(signer)) return signer;
   }
-  const std::string detail = text_at(dry_run, "detail");
+  const std::string detail = dry_run.detail();
   return RE2::PartialMatch(detail, missing) ? detail : std::string();
 }
 
@@ -52,23 +53,22 @@ Result<std::vector<std::string>> active_with_role(NodeClient& client, std::strin
   return oids;
 }
 
-std::optional<Error> predicted_refusal(const boost::json::object& dry_run) {
-  const auto code = ledger::code_from_number(static_cast<std::uint16_t>(number_at(dry_run, "outcome")));
+std::optional<Error> predicted_refusal(api::DryRunRecordsItem dry_run) {
+  const auto code = ledger::code_from_number(static_cast<std::uint16_t>(dry_run.outcome()));
   if (code != Code::E_OK)
-    return error(code.value_or(Code::E_TYPE), node::detail_at(dry_run), text_at(dry_run, "field"));
-  for (const boost::json::value& item : array_at(dry_run, "requirements")) {
-    if (flag_at(object_in(item), "met")) continue;
-    const std::string signer = text_at(object_in(item), "oid");
+    return error(code.value_or(Code::E_TYPE), node::detail_at(dry_run), dry_run.field());
+  for (const auto& item : dry_run.requirements()) {
+    if (item.met()) continue;
+    const std::string signer = item.oid();
     // Only the approval of important data is required by role.
     return error(ledger::check_oid(signer) ? Code::E_POLICY : Code::E_GRADE_APPROVAL,
                  UserMessage("missing a signature from {}", node::identify_stored(signer)), "signers");
   }
-  if (dry_run.contains("missing_expectation")) return ledger::unreviewed_error();
+  if (dry_run.has_missing_expectation()) return ledger::unreviewed_error();
   return std::nullopt;
 }
 
-std::optional<crypto::PublicKey> find_approver(const boost::json::object& dry_run,
-                                               const ApproverSearch& search) {
+std::optional<crypto::PublicKey> find_approver(api::DryRunRecordsItem dry_run, const ApproverSearch& search) {
   const std::string wanted = wanted_approver(dry_run);
   if (wanted.starts_with("two officers")) return further_own_officer(search);
   const std::string_view role = wanted.find("regulator") != std::string::npos ? "regulator" : "exchange";

@@ -8,12 +8,13 @@
 
 #include "client/nodes/key_directory.h"
 #include "client/nodes/names.h"
+#include "client/nodes/responses.h"
 
 namespace circula::cli {
 
 // The error with which the ledger would refuse the record of a dry run. A dry run continues past a missing
 // signature, so it can report E_OK for such a record.
-[[nodiscard]] std::optional<ledger::Error> predicted_refusal(const boost::json::object& dry_run);
+[[nodiscard]] std::optional<ledger::Error> predicted_refusal(api::DryRunRecordsItem dry_run);
 
 // The oids of the active organisations of one kind, such as "regulator".
 [[nodiscard]] Result<std::vector<std::string>> active_with_role(NodeClient& client, std::string_view role);
@@ -27,7 +28,7 @@ struct ApproverSearch {
 };
 
 // The key of the only organisation that qualifies. If several do, it lists them in a note and returns none.
-[[nodiscard]] std::optional<crypto::PublicKey> find_approver(const boost::json::object& dry_run,
+[[nodiscard]] std::optional<crypto::PublicKey> find_approver(api::DryRunRecordsItem dry_run,
                                                              const ApproverSearch& search);
 
 }  // namespace circula::cli

@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "client/home/key_store.h"
+#include "client/nodes/responses.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
@@ -80,8 +81,8 @@ Result<void> note_refusals(const boost::json::array& outcomes, std::span<Contrac
     for (const std::size_t end = at + step->bodies.size(); at < end; ++at) {
       if (at == outcomes.size())
         return error(Code::E_UNAVAILABLE, "the node did not report an outcome for every record");
-      const boost::json::object& outcome = object_in(outcomes[at]);
-      const Code code = ledger::code_from_name(text_at(outcome, "code")).value_or(Code::E_UNAVAILABLE);
+      const api::RecordOutcome outcome = object_in(outcomes[at]);
+      const Code code = ledger::code_from_name(outcome.code()).value_or(Code::E_UNAVAILABLE);
       if (code != Code::E_OK && !step->refusal) step->refusal = error(code, node::detail_at(outcome));
     }
   }

@@ -9,6 +9,7 @@
 #include "client/drafts/mandate_choice.h"
 #include "client/home/key_store.h"
 #include "client/nodes/key_directory.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
@@ -52,14 +53,14 @@ struct ChainTime {
 };
 
 Result<ChainTime> chain_time(NodeClient& client, const Home& home) {
-  CIRCULA_TRY(auto clock, client.get("/v1/clock"));
+  CIRCULA_TRY(auto clock, api::as<api::LedgerTime>(client.get("/v1/clock")));
   ChainTime time;
-  time.scripted = text_at(clock, "clock") == "scripted";
-  time.now_ms = time.scripted ? number_at(clock, "ledger_time_ms") : node::wall_ms();
+  time.scripted = clock.clock() == "scripted";
+  time.now_ms = time.scripted ? clock.ledger_time_ms() : node::wall_ms();
   std::string id = home.settings.chain_id;
   if (id.empty()) {
-    CIRCULA_TRY(auto status, client.get("/v1/status"));
-    id = text_at(status, "chain_id");
+    CIRCULA_TRY(auto status, api::as<api::Status>(client.get("/v1/status")));
+    id = status.chain_id();
   }
   auto chain = crypto::fixed_from_hex<Digest>(id, "chain id");
   if (!chain)
@@ -85,11 +86,10 @@ Result<PublicKey> author_key(const Home& home, const RecordInput& input, const D
 // A home can contain unregistered, revoked and expired keys. If the author is one, returns the next suitable key.
 std::optional<PublicKey> replace_invalid_author(ClientContext& context, const Home& home,
                                                 const RecordInput& input, const PublicKey& author,
-                                                const boost::json::object& outcome) {
-  const std::string code = text_at(outcome, "code");
+                                                api::DryRunRecordsItem outcome) {
+  const std::string code = outcome.code();
   const bool is_unknown = code == "E_KEY_UNKNOWN";
-  if (text_at(outcome, "field") != "author" ||
-      !(is_unknown || code == "E_KEY_REVOKED" || code == "E_KEY_EXPIRED"))
+  if (outcome.field() != "author" || !(is_unknown || code == "E_KEY_REVOKED" || code == "E_KEY_EXPIRED"))
     return std::nullopt;
   const auto keys = keys_for(home, input.author_usages);
   if (!keys) return std::nullopt;
@@ -135,14 +135,6 @@ Result<void> set_expectations(const std::vector<std::string>& texts, Names& name
   return {};
 }
 
-std::vector<std::string> texts(const boost::json::array& list) {
-  std::vector<std::string> out;
-  for (const boost::json::value& item : list) {
-    if (item.is_string()) out.emplace_back(item.get_string());
-  }
-  return out;
-}
-
 // Who may sign for a requirement: one's own keys first, since they are at hand, then those of the ledger.
 Result<std::vector<PublicKey>> candidates(const Home& home, KeyDirectory& directory, const std::string& oid,
                                           const std::vector<std::string>& usages) {
@@ -164,15 +156,12 @@ Result<std::vector<PublicKey>> candidates(const Home& home, KeyDirectory& direct
 
 // A policy is reported only once the rule passes. Keys that were chosen before then, such as an officer's, may be
 // redundant beside the policy's. This removes them once per organisation, and returns whether there were any.
-bool drop_early_signers(const boost::json::object& dry, KeyDirectory& directory,
-                        const std::set<PublicKey>& named, std::set<std::string>& known_policies,
-                        std::set<PublicKey>& signers) {
+bool drop_early_signers(api::DryRunRecordsItem dry, KeyDirectory& directory, const std::set<PublicKey>& named,
+                        std::set<std::string>& known_policies, std::set<PublicKey>& signers) {
   std::size_t dropped = 0;
-  for (const boost::json::value& item : array_at(dry, "requirements")) {
-    const boost::json::object& requirement = object_in(item);
-    const std::string oid = text_at(requirement, "oid");
-    if (!flag_at(requirement, "policy") || flag_at(requirement, "met") || !known_policies.insert(oid).second)
-      continue;
+  for (const auto& requirement : dry.requirements()) {
+    const std::string oid = requirement.oid();
+    if (!requirement.policy() || requirement.met() || !known_policies.insert(oid).second) continue;
     dropped += std::erase_if(
         signers, [&](const PublicKey& key) { return !named.contains(key) && directory.owner(key) == oid; });
   }
@@ -186,16 +175,15 @@ Bytes record_with_signers(proto::Record record, const std::set<PublicKey>& signe
 
 }  // namespace
 
-Result<bool> add_missing_signers(const boost::json::object& dry, const Home& home, KeyDirectory& directory,
+Result<bool> add_missing_signers(api::DryRunRecordsItem dry, const Home& home, KeyDirectory& directory,
                                  const PublicKey& author, std::set<PublicKey>& signers,
                                  ClientContext& context) {
   bool added = false;
-  for (const boost::json::value& item : array_at(dry, "requirements")) {
-    const boost::json::object& requirement = object_in(item);
-    const std::string oid = text_at(requirement, "oid");
+  for (const auto& requirement : dry.requirements()) {
+    const std::string oid = requirement.oid();
     // "a regulator of region 31" is no organisation; see approver.h.
-    if (flag_at(requirement, "met") || !ledger::check_oid(oid)) continue;
-    const auto usages = texts(array_at(requirement, "usages"));
+    if (requirement.met() || !ledger::check_oid(oid)) continue;
+    const auto usages = requirement.usages();
     const auto keys = candidates(home, directory, oid, usages);
     if (!keys) {
       context.note(tr("A signature is required from {} ({}). Choose the signer with --signer.",
@@ -204,7 +192,7 @@ Result<bool> add_missing_signers(const boost::json::object& dry, const Home& hom
       continue;
     }
     const auto signs = [&](const PublicKey& key) { return key == author || signers.contains(key); };
-    auto left = static_cast<std::int64_t>(std::max<std::uint64_t>(number_at(requirement, "count"), 1)) -
+    auto left = static_cast<std::int64_t>(std::max<std::uint64_t>(requirement.count(), 1)) -
                 std::ranges::count_if(*keys, signs);
     for (const PublicKey& key : *keys) {
       if (left <= 0) break;
@@ -295,7 +283,7 @@ Result<Drafted> draft_record(ClientContext& context, NodeClient& client, Names& 
     signers.erase(author);
     drafted.draft.records = {record_with_signers(record, signers)};
     if (!options.dry_run) break;
-    CIRCULA_TRY(auto dry, dry_run(client, drafted.draft));
+    CIRCULA_TRY(auto dry, api::as<api::DryRunRecordsItem>(dry_run(client, drafted.draft)));
     drafted.dry_run = std::move(dry);
     if (drafted.dry_run.empty()) break;
     if (const auto other = replace_invalid_author(context, home, input, author, drafted.dry_run);

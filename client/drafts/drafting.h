@@ -14,6 +14,7 @@
 #include "client/drafts/dry_run.h"
 #include "client/nodes/key_directory.h"
 #include "client/nodes/names.h"
+#include "client/nodes/responses.h"
 
 namespace circula::cli {
 
@@ -53,7 +54,7 @@ struct Drafted {
 [[nodiscard]] Result<boost::json::object> dry_run(NodeClient& client, const DraftFile& draft,
                                                   Freshness freshness = Freshness::kCurrent);
 // Adds keys for the unmet requirements of a record's dry run, and returns whether it added any.
-[[nodiscard]] Result<bool> add_missing_signers(const boost::json::object& dry, const Home& home,
+[[nodiscard]] Result<bool> add_missing_signers(api::DryRunRecordsItem dry, const Home& home,
                                                KeyDirectory& directory, const PublicKey& author,
                                                std::set<PublicKey>& signers, ClientContext& context);
 

@@ -4,6 +4,7 @@
 
 #include "client/drafts/dry_run.h"
 #include "client/nodes/connector_address.h"
+#include "client/nodes/responses.h"
 #include "crypto/try.h"
 #include "node/http/http_client.h"
 #include "node/messages/message_json.h"
@@ -11,9 +12,9 @@
 namespace circula::cli {
 namespace {
 
-bool is_served(const boost::json::object& question) {
-  const auto origin = connector::origin_in_process(text_at(question, "process"));
-  const std::string path = text_at(question, "path");
+bool is_served(api::HazardUnlessServed question) {
+  const auto origin = connector::origin_in_process(question.process());
+  const std::string path = question.path();
   if (!origin || !path.starts_with("/v1/served/")) return false;
   node::HttpClientOptions options;
   options.url = *origin;
@@ -31,11 +32,10 @@ Result<void> check_accepted(ClientContext& context, const std::string& name, con
   return error(Code::E_HAZARD, detail, name);
 }
 
-Result<void> check_hazards(ClientContext& context, const boost::json::object& dry_run) {
-  for (const boost::json::value& item : array_at(dry_run, "hazards")) {
-    const boost::json::object& hazard = object_in(item);
-    auto accepted = check_accepted(context, text_at(hazard, "name"), node::detail_at(hazard));
-    if (!accepted && !is_served(object_at(hazard, "unless_served"))) return accepted;
+Result<void> check_hazards(ClientContext& context, api::DryRunRecordsItem dry_run) {
+  for (const auto& hazard : dry_run.hazards()) {
+    auto accepted = check_accepted(context, hazard.name(), node::detail_at(hazard));
+    if (!accepted && !is_served(hazard.unless_served())) return accepted;
   }
   return {};
 }

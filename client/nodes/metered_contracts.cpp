@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 #include <future>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "crypto/try.h"
 #include "ledger/trade/monthly.h"
@@ -12,9 +13,8 @@
 namespace circula::cli {
 
 Result<ledger::Seconds> billing_time(Names& names) {
-  CIRCULA_TRY(const auto clock, names.client().get("/v1/clock"));
-  const std::uint64_t now_ms =
-      text_at(clock, "clock") == "scripted" ? number_at(clock, "ledger_time_ms") : node::wall_ms();
+  CIRCULA_TRY(const auto clock, api::as<api::LedgerTime>(names.client().get("/v1/clock")));
+  const std::uint64_t now_ms = clock.clock() == "scripted" ? clock.ledger_time_ms() : node::wall_ms();
   return static_cast<ledger::Seconds>(now_ms / 1000);
 }
 

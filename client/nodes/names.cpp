@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "client/files/local_file.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "client/text/quoted_text.h"
 #include "client/text/typed_text.h"
@@ -200,8 +201,8 @@ Result<std::string> Names::certificate_path(const std::string& number) {
 }
 
 std::uint64_t Names::time_ms() {
-  auto clock = client_.get("/v1/clock");
-  return clock ? number_at(*clock, "ledger_time_ms") : 0;
+  auto clock = api::as<api::LedgerTime>(client_.get("/v1/clock"));
+  return clock ? clock->ledger_time_ms() : 0;
 }
 
 Result<boost::json::object> Names::subject(const std::string& path) {

@@ -7,6 +7,7 @@
 #include <map>
 #include <thread>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "client/nodes/witness_policy.h"
 #include "client/text/language.h"
@@ -330,28 +331,28 @@ Result<void> NodeClient::check_version() {
 Result<void> NodeClient::open_session_with(const StoredKey& stored) {
   CIRCULA_TRY(auto reply, send({"GET", "/v1/session/challenge"}));
   if (reply.status != 200) return error_of_problem(reply.status, reply.body);
-  CIRCULA_TRY(auto challenge, object_of("/v1/session/challenge", reply.body));
-  if (!challenge.contains("version")) {
+  CIRCULA_TRY(auto challenge, api::as<api::Challenge>(object_of("/v1/session/challenge", reply.body)));
+  if (!challenge.has_version()) {
     CIRCULA_TRY(check_version());
   }
-  auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(challenge, "chain_id"), "chain id");
-  auto nonce = crypto::fixed_from_hex<node::SessionNonce>(text_at(challenge, "nonce"), "nonce");
+  auto chain = crypto::fixed_from_hex<crypto::Digest>(challenge.chain_id(), "chain id");
+  auto nonce = crypto::fixed_from_hex<node::SessionNonce>(challenge.nonce(), "nonce");
   if (!chain || !nonce) return error(Code::E_SESSION, "the node's challenge is malformed");
   // The address that this client opened is signed, not the one that the node names.
   const std::string origin = http_->origin();
-  if (origin != text_at(challenge, "origin")) {
+  if (origin != challenge.origin()) {
     return error(
         Code::E_SESSION,
         UserMessage("the node reports its origin as {}, but was reached at {}. If it is behind a proxy, its "
                     "operator must set http.origin = \"{}\" in node.toml and forward the Host header",
-                    text_at(challenge, "origin"), origin, origin));
+                    challenge.origin(), origin, origin));
   }
-  if (!home_.settings.chain_id.empty() && home_.settings.chain_id != text_at(challenge, "chain_id")) {
+  if (!home_.settings.chain_id.empty() && home_.settings.chain_id != challenge.chain_id()) {
     return error(Code::E_CHAIN, UserMessage("the node is on chain {}, but this home is on chain {}",
-                                            text_at(challenge, "chain_id"), home_.settings.chain_id));
+                                            challenge.chain_id(), home_.settings.chain_id));
   }
   CIRCULA_TRY(auto key, open_key(*context_, stored.path));
-  const std::uint64_t expires_ms = number_at(challenge, "expires_ms");
+  const std::uint64_t expires_ms = challenge.expires_ms();
   CIRCULA_TRY(const auto signature, key.sign(node::session_statement(*chain, origin, *nonce, expires_ms)));
   const boost::json::object claim{{"key", crypto::to_hex(key.public_key().view())},
                                   {"nonce", crypto::to_hex(nonce->view())},
@@ -363,9 +364,9 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
   if (opened.status != 201 && opened.headers.contains("ledger-stale"))
     return error(Code::E_UNAVAILABLE, error_of_problem(opened.status, opened.body).detail, "key");
   if (opened.status != 201) return error_of_problem(opened.status, opened.body);
-  CIRCULA_TRY(auto session, object_of("/v1/session", opened.body));
-  if (text_at(session, "token").empty()) return malformed_field("token");
-  sessions_[current_] = {text_at(session, "token"), node::wall_ms()};
+  CIRCULA_TRY(auto session, api::as<api::Session>(object_of("/v1/session", opened.body)));
+  if (session.token().empty()) return malformed_field("token");
+  sessions_[current_] = {session.token(), node::wall_ms()};
   return {};
 }
 

@@ -1,4 +1,4 @@
-// Reads JSON by name. Ledger objects have generated types instead; see client/nodes/subjects.h.
+// Reads JSON by name. A node's responses have generated types instead; see client/nodes/json_view.h.
 #pragma once
 
 #include <boost/json/fwd.hpp>
@@ -15,7 +15,11 @@ namespace circula::cli {
 [[nodiscard]] Result<std::int64_t> amount_at(const boost::json::object& object, std::string_view key);
 [[nodiscard]] Result<std::uint64_t> count_at(const boost::json::object& object, std::string_view key);
 
-// Fields of JSON answers, empty or 0 where they are missing or something else.
+// These give an empty value or 0 for one that is missing or of another type.
+[[nodiscard]] std::string scalar_text(const boost::json::value& value);
+[[nodiscard]] std::uint64_t scalar_number(const boost::json::value& value);
+[[nodiscard]] std::int64_t scalar_signed(const boost::json::value& value);
+[[nodiscard]] const boost::json::value& value_at(const boost::json::object& object, std::string_view key);
 [[nodiscard]] std::string text_at(const boost::json::object& object, std::string_view key);
 [[nodiscard]] std::uint64_t number_at(const boost::json::object& object, std::string_view key);
 [[nodiscard]] std::int64_t signed_at(const boost::json::object& object, std::string_view key);

@@ -11,23 +11,17 @@
 #include "ledger/values/certificate_number.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"
+#include "node/http/http_message.h"
 
 namespace circula::cli {
 namespace {
-
-std::string lower(std::string_view text) {
-  std::string out(text);
-  std::ranges::transform(out, out.begin(),
-                         [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; });
-  return out;
-}
 
 // "as-7k2m4q" of "AS-7K2M4Q", with the digits that were read as letters; empty when it is no object's id.
 std::string object_id_in(std::string_view form) {
   const auto hyphen = form.find('-');
   if (hyphen == std::string_view::npos) return {};
-  const std::string prefix = lower(form.substr(0, hyphen));
-  std::string id = lower(form.substr(hyphen + 1));
+  const std::string prefix = node::lower_case(form.substr(0, hyphen));
+  std::string id = node::lower_case(form.substr(hyphen + 1));
   std::ranges::replace(id, 'o', '0');
   std::ranges::replace(id, 'i', '1');
   std::ranges::replace(id, 'l', '1');
@@ -47,7 +41,7 @@ std::string id_in(std::string_view text) {
   const bool is_hex = form.size() >= kHexMin && std::ranges::all_of(form, [](char c) {
                         return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'F');
                       });
-  return is_hex ? lower(form) : std::string{};
+  return is_hex ? node::lower_case(form) : std::string{};
 }
 
 // Without what stands around a text that was copied out of a sentence or a table.

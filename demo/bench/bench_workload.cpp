@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
@@ -82,16 +83,16 @@ Result<BenchWorkload> BenchWorkload::make(std::vector<ledger::KeyHandle> keys, c
   BenchWorkload workload;
   workload.kind_ = kind;
   workload.records_per_envelope_ = records_per_envelope;
-  CIRCULA_TRY(auto status, get_object(client, "/v1/status"));
-  auto chain = crypto::fixed_from_hex<crypto::Digest>(text_at(status, "chain_id"), "chain_id");
+  CIRCULA_TRY(auto status, api::as<api::Status>(get_object(client, "/v1/status")));
+  auto chain = crypto::fixed_from_hex<crypto::Digest>(status.chain_id(), "chain_id");
   if (!chain) return error(Code::E_UNAVAILABLE, chain.error().detail);
   workload.chain_id_ = *chain;
-  if (!flag_at(status, "rehearsal"))
+  if (!status.rehearsal())
     return error(Code::E_USAGE, "cannot benchmark a production chain: the test records would be permanent");
-  CIRCULA_TRY(auto clock, get_object(client, "/v1/clock"));
-  auto ledger_time = crypto::u64_from_decimal(text_at(clock, "ledger_time_ms"));
-  const bool scripted = text_at(clock, "clock") == "scripted";
-  workload.created_at_ms_ = scripted && ledger_time ? *ledger_time : node::wall_ms();
+  CIRCULA_TRY(auto clock, api::as<api::LedgerTime>(get_object(client, "/v1/clock")));
+
+  const bool scripted = clock.clock() == "scripted";
+  workload.created_at_ms_ = scripted ? clock.ledger_time_ms() : node::wall_ms();
 
   for (ledger::KeyHandle& key : keys) {
     auto subject = get_object(client, "/v1/subjects/key/" + crypto::to_hex(key.public_key().view()));

@@ -8,6 +8,7 @@
 
 #include "cli/shell/program.h"
 #include "client/files/local_file.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -31,11 +32,10 @@ std::string hex(const crypto::Digest& digest) { return crypto::to_hex(digest.vie
 std::string root_of(Shell& shell, const ClusterNode& node) {
   auto client = NodeClient::make_for(shell, node.url());
   if (!client) return "cannot create a client";
-  auto status = client->get("/v1/status");
+  auto status = api::as<api::Status>(client->get("/v1/status"));
   if (!status) return fmt::format("node {} is not responding", node.id);
-  const boost::json::object& checkpoint = object_at(*status, "checkpoint");
-  return fmt::format("size {} root {}", text_at(checkpoint, "size"),
-                     text_at(checkpoint, "root").substr(0, 16));
+  const auto checkpoint = status->checkpoint();
+  return fmt::format("size {} root {}", checkpoint.size(), checkpoint.root().substr(0, 16));
 }
 
 // Of every node by its id, when they have come to agree or the patience ends: a node that came back may
@@ -64,11 +64,10 @@ Result<std::map<std::string, std::string>> codes_on(DemoSubject& demo, const Clu
   std::set<std::string> envelopes;
   for (const AcknowledgedRecord& one : demo.acknowledged) envelopes.insert(one.envelope);
   for (const std::string& envelope : envelopes) {
-    CIRCULA_TRY(auto status, client.get("/v1/records/" + envelope + "/status"));
-    const std::string word = text_at(status, "status");
-    for (const boost::json::value& item : array_at(status, "records")) {
-      const boost::json::object& row = item.get_object();
-      codes[text_at(row, "record")] = word == "final" ? text_at(row, "code") : word;
+    CIRCULA_TRY(auto status, api::as<api::RecordStatus>(client.get("/v1/records/" + envelope + "/status")));
+    const std::string word = status.status().text;
+    for (const auto& row : status.records()) {
+      codes[row.record()] = word == "final" ? row.code() : word;
     }
   }
   return codes;
@@ -115,10 +114,10 @@ void check_expected(DemoSubject& demo, const CheckName& what) {
   const ClusterNode& node = other_node(demo.cluster, submitted_to(demo, expected->id));
   auto client = NodeClient::make_for(demo.shell, node.url());
   if (!client) return demo.report.fail(what, client.error());
-  auto status = client->get("/v1/records/" + hex(expected->id) + "/status");
+  auto status = api::as<api::RecordStatus>(client->get("/v1/records/" + hex(expected->id) + "/status"));
   if (!status) return demo.report.fail(what, status.error());
-  const auto& rows = array_at(*status, "records");
-  demo.report.compare(what, rows.empty() ? "no record" : text_at(rows.front().get_object(), "code"),
+  const auto rows = status->records();
+  demo.report.compare(what, rows.empty() ? "no record" : rows.front().code(),
                       ledger::name(expected->outcome));
 }
 
@@ -132,11 +131,11 @@ void check_unknown_key(DemoSubject& demo) {
   GeneratorDiary diary(*chain, demo.truth.seed + 1, unused);
   auto client = NodeClient::make_for(demo.shell, demo.cluster.nodes.front().url());
   if (!client) return demo.report.fail(what, client.error());
-  auto clock = client->get("/v1/clock");
+  auto clock = api::as<api::LedgerTime>(client->get("/v1/clock"));
   if (!clock) return demo.report.fail(what, clock.error());
-  diary.begin_day(static_cast<std::int64_t>(number_at(*clock, "ledger_time_ms") / 1000));
+  diary.begin_day(static_cast<std::int64_t>(clock->ledger_time_ms() / 1000));
   ledger::proto::ClockMove body;
-  body.set_to_ms(number_at(*clock, "ledger_time_ms"));
+  body.set_to_ms(clock->ledger_time_ms());
   diary.write(39, body, {&stranger});
   const GeneratedEnvelope envelope = diary.finish().front();
   auto answer = client->post_bytes("/v1/records?wait=final", envelope.bytes);
@@ -144,10 +143,11 @@ void check_unknown_key(DemoSubject& demo) {
   const ClusterNode& elsewhere = demo.cluster.nodes.back();
   auto other = NodeClient::make_for(demo.shell, elsewhere.url());
   if (!other) return demo.report.fail(what, other.error());
-  auto status = other->get("/v1/records/" + hex(envelope.records.front()) + "/status");
+  auto status =
+      api::as<api::RecordStatus>(other->get("/v1/records/" + hex(envelope.records.front()) + "/status"));
   demo.report.compare({"the same record on node " + std::to_string(elsewhere.id),
                        tr("Rejected record is absent from node {}", elsewhere.id)},
-                      status ? text_at(*status, "status") : "no response", "unknown");
+                      status ? status->status().text : "no response", "unknown");
 }
 
 // Every line of every client: the entry at its index, with its record and outcome.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "demo/market/demo_checks.h"
@@ -74,9 +75,9 @@ void check_duty_status(DemoSubject& demo, NodeClient& client, const CheckName& w
   const auto duties = client.get_all("/v1/duties?limit=1000&status=" + what.id, "duties");
   if (!duties) return demo.report.fail(what, duties.error());
   std::vector<std::string> owed_by;
-  for (const boost::json::value& duty : *duties) {
-    if (!text_at(object_in(duty), "subject").starts_with("share/"))  // see check_late_department()
-      owed_by.push_back(text_at(object_in(duty), "owed_by"));
+  for (const api::Duty duty : *duties) {
+    if (!duty.subject().starts_with("share/"))  // see check_late_department()
+      owed_by.push_back(duty.owed_by());
   }
   const std::vector<std::string> expected = demo.truth.hidden(what.id);
   demo.report.compare(what, fmt::to_string(fmt::join(owed_by, ", ")),
@@ -85,12 +86,11 @@ void check_duty_status(DemoSubject& demo, NodeClient& client, const CheckName& w
 
 void check_late_department(DemoSubject& demo, NodeClient& client) {
   const CheckName what{"late department", tr("Only one of the 20 departments misses sharing deadlines")};
-  const auto report = client.get("/v1/reports/sharing");
+  const auto report = api::as<api::SharingReport>(client.get("/v1/reports/sharing"));
   if (!report) return demo.report.fail(what, report.error());
   std::vector<std::string> late;
-  for (const boost::json::value& department : array_at(*report, "departments")) {
-    const boost::json::object& row = object_in(department);
-    if (number_at(row, "overdue") + number_at(row, "answered_late") > 0) late.push_back(text_at(row, "oid"));
+  for (const auto& row : report->departments()) {
+    if (row.overdue() + row.answered_late() > 0) late.push_back(row.oid());
   }
   demo.report.compare(what, fmt::to_string(fmt::join(late, ", ")),
                       fmt::to_string(fmt::join(demo.truth.hidden(what.id), ", ")));

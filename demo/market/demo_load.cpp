@@ -7,6 +7,7 @@
 #include <mutex>
 #include <thread>
 
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "demo/market/demo_acknowledged.h"
@@ -28,8 +29,8 @@ milliseconds between(Clock::time_point began, Clock::time_point ended) {
 
 Result<std::uint64_t> leader_of(Shell& shell, const Cluster& cluster) {
   CIRCULA_TRY(auto client, NodeClient::make_for(shell, cluster.nodes.front().url()));
-  CIRCULA_TRY(auto status, client.get("/v1/status"));
-  return number_at(status, "leader");
+  CIRCULA_TRY(auto status, api::as<api::Status>(client.get("/v1/status")));
+  return status.leader();
 }
 
 // One client: sends the same bytes, each time to the next voter, until they are final, and keeps the answer.
@@ -57,8 +58,9 @@ class Submitter {
     Error last = error(Code::E_TIMEOUT, "an envelope did not become final within 2 minutes");
     while (Clock::now() < began + kLoadPatience && !interrupted()) {
       next_ = (next_ + 1) % clients_.size();
-      auto answer = clients_[next_].post_bytes("/v1/records?wait=final&timeout_ms=3000", envelope.bytes);
-      if (answer && text_at(*answer, "status") == "final") return keep(*answer);
+      auto answer = api::as<api::Submission>(
+          clients_[next_].post_bytes("/v1/records?wait=final&timeout_ms=3000", envelope.bytes));
+      if (answer && answer->status() == "final") return keep(*answer);
       if (!answer) {
         last = answer.error();
         if (!ledger::outcome_row(last.code).retryable) return last;
@@ -69,12 +71,11 @@ class Submitter {
   }
 
  private:
-  Result<void> keep(const boost::json::object& answer) {
+  Result<void> keep(api::Submission answer) {
     std::vector<AcknowledgedRecord> records;
-    for (const boost::json::value& item : array_at(answer, "records")) {
-      const boost::json::object& row = item.get_object();
-      records.push_back({text_at(row, "record"), number_at(row, "index"), number_at(row, "outcome"),
-                         text_at(answer, "envelope"), cluster_.nodes[next_].id});
+    for (const auto& row : answer.records()) {
+      records.push_back(
+          {row.record(), row.index(), row.outcome(), answer.envelope(), cluster_.nodes[next_].id});
     }
     return file_.keep(records);
   }

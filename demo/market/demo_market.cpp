@@ -4,6 +4,7 @@
 
 #include "cli/statements/proven_statement.h"
 #include "client/files/local_file.h"
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "demo/market/demo_checks.h"
@@ -20,20 +21,20 @@ std::string name_of(const DemoSubject& demo, const std::string& oid) {
 }
 
 // What only the truth file and the node's figures of one height say.
-void compare_figures(DemoSubject& demo, const boost::json::object& figures) {
+void compare_figures(DemoSubject& demo, api::MarketReport figures) {
   demo.report.compare({"settled in all, in fen", tr("Total settled, in fen")},
                       text_at(object_at(figures, "settled_minor"), "CNY"),
                       std::to_string(demo.truth.settled_minor));
   const auto count = demo.truth.counts.find("settlements");
-  demo.report.compare({"settlements", tr("Number of settlements")}, text_at(figures, "trades"),
+  demo.report.compare({"settlements", tr("Number of settlements")}, std::to_string(figures.trades()),
                       std::to_string(count == demo.truth.counts.end() ? 0 : count->second));
   const auto products = demo.truth.counts.find("products");
-  demo.report.compare({"products", tr("Number of products")}, text_at(figures, "products"),
+  demo.report.compare({"products", tr("Number of products")}, std::to_string(figures.products()),
                       std::to_string(products == demo.truth.counts.end() ? 0 : products->second));
 }
 
 // The report omits an exchange that has never held money.
-Result<std::int64_t> venue_amount(const boost::json::object& figures, const std::string& exchange,
+Result<std::int64_t> venue_amount(api::MarketReport figures, const std::string& exchange,
                                   std::string_view key) {
   const boost::json::value* sums = object_at(figures, "venues").if_contains(exchange + "/CNY");
   return sums == nullptr ? std::int64_t{0} : amount_at(object_in(*sums), key);
@@ -41,7 +42,7 @@ Result<std::int64_t> venue_amount(const boost::json::object& figures, const std:
 
 // Each exchange's money at its bank is what the truth says and what its customers may claim: what differs
 // gets a line of its own, the sums get one.
-Result<void> compare_banks(DemoSubject& demo, const boost::json::object& figures) {
+Result<void> compare_banks(DemoSubject& demo, api::MarketReport figures) {
   std::int64_t at_banks = 0, claimed = 0, expected = 0;
   for (const auto& [exchange, expected_minor] : demo.truth.banks) {
     CIRCULA_TRY(const auto bank_minor, venue_amount(figures, exchange, "bank_minor"));
@@ -69,7 +70,7 @@ Result<void> compare_banks(DemoSubject& demo, const boost::json::object& figures
 }
 
 // The banks' own books beside the ledger: one bank has a fen too much.
-Result<void> compare_books(DemoSubject& demo, const boost::json::object& figures) {
+Result<void> compare_books(DemoSubject& demo, api::MarketReport figures) {
   std::string differ, hidden;
   for (const auto& [exchange, book_minor] : demo.truth.bank_books) {
     CIRCULA_TRY(const auto ledger_minor, venue_amount(figures, exchange, "bank_minor"));
@@ -86,7 +87,7 @@ Result<void> compare_books(DemoSubject& demo, const boost::json::object& figures
 }
 
 // Provinces whose certified data nobody uses.
-void compare_dormant(DemoSubject& demo, const boost::json::object& figures) {
+void compare_dormant(DemoSubject& demo, api::MarketReport figures) {
   std::string dormant, hidden;
   for (const auto& province : object_at(figures, "provinces")) {
     const boost::json::object& assets = object_in(province.value());
@@ -99,7 +100,7 @@ void compare_dormant(DemoSubject& demo, const boost::json::object& figures) {
 }
 
 // The public statistics count sales as they are settled; the report counts them in the state.
-void compare_public(DemoSubject& demo, NodeClient& client, const boost::json::object& figures) {
+void compare_public(DemoSubject& demo, NodeClient& client, api::MarketReport figures) {
   const CheckName what{"monthly figures of the market, as everybody reads them",
                        tr("Public market statistics match the ledger")};
   const auto market = client.get("/v1/market");
@@ -110,7 +111,7 @@ void compare_public(DemoSubject& demo, NodeClient& client, const boost::json::ob
     for (const boost::json::value& period : array_at(object_in(currency), "periods"))
       sales += number_at(object_in(period), "sales");
   }
-  demo.report.compare(what, std::to_string(sales), text_at(figures, "trades"));
+  demo.report.compare(what, std::to_string(sales), std::to_string(figures.trades()));
 }
 
 // A vendor's account at each exchange, proven against the checkpoint on the client's side.
@@ -147,11 +148,11 @@ void check_market(DemoSubject& demo) {
   const CheckName what{"figures of the market", tr("Market statistics are readable")};
   auto regulator = client_of(demo, demo.cluster.nodes.back(), "regulator");
   if (!regulator) return demo.report.fail(what, regulator.error());
-  auto figures = regulator->get("/v1/reports/market");
+  auto figures = api::as<api::MarketReport>(regulator->get("/v1/reports/market"));
   if (!figures) return demo.report.fail(what, figures.error());
   demo.report.check(
       {"figures of the market, of one height", tr("Market statistics come from a single block")},
-      number_at(*figures, "height") > 0, fmt::format("height {}", number_at(*figures, "height")));
+      figures->height() > 0, fmt::format("height {}", figures->height()));
   compare_figures(demo, *figures);
   for (const auto compare : {compare_banks, compare_books}) {
     if (const auto compared = compare(demo, *figures); !compared) demo.report.fail(what, compared.error());

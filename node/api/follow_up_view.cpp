@@ -10,6 +10,7 @@
 #include "ledger/restrictions.h"
 #include "ledger/trade/buy.h"
 #include "ledger/trade/milestone.h"
+#include "ledger/values/apportion.h"
 #include "node/api/stored_fields.h"
 #include "node/views/related_lists.h"
 

@@ -9,6 +9,7 @@
 #pragma once
 
 #include "ledger/trade/contract.pb.h"
+#include "ledger/values/calendar.h"
 #include "node/api/backend.h"
 #include "node/views/view.h"
 

@@ -3,6 +3,8 @@
 #include "ledger/money/frozen.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/money/payout_accounts.h"
+#include "ledger/trade/contract.pb.h"
+#include "ledger/trade/lending.pb.h"
 #include "node/api/access.h"
 #include "node/api/fields.h"
 #include "node/api/parameters.h"
@@ -45,6 +47,26 @@ void put_freeze(json::object& view, const Backend& backend, const ledger::proto:
   }
 }
 
+// A stored status does not change when a term starts or ends, and a standalone licence stores only its early end.
+const char* licence_standing(const Backend& backend, const SubjectKey& key, const Subject& subject) {
+  namespace proto = ledger::proto;
+  proto::LicenceState licence;
+  if (proto::GrantState grant;
+      ledger::kind_of(key) == ledger::SubjectKind::kGrant && grant.ParseFromString(subject.fields)) {
+    if (grant.ended_at_s() != 0) return "terminated";
+    *licence.mutable_terms() = grant.terms();
+  } else if (licence.ParseFromString(subject.fields) &&
+             licence.status() == proto::LICENCE_STATUS_TERMINATED) {
+    return "terminated";
+  }
+  const auto now_s = static_cast<ledger::Seconds>(backend.status().ledger_time_ms / 1000);
+  const proto::LicenceTerms& terms = licence.terms();
+  if (licence.status() == proto::LICENCE_STATUS_ENDED || (terms.to_s() != 0 && terms.to_s() <= now_s))
+    return "expired";
+  return licence.status() == proto::LICENCE_STATUS_CONDITIONAL || terms.from_s() > now_s ? "upcoming"
+                                                                                         : "active";
+}
+
 }  // namespace
 
 void put_fields(json::object& view, const Backend& backend, const SubjectKey& key, const Subject& subject) {
@@ -52,6 +74,9 @@ void put_fields(json::object& view, const Backend& backend, const SubjectKey& ke
   if (const auto fields = subject_message(key, subject.fields)) {
     view["fields"] = message_view(backend, *fields, true);
   }
+  if (ledger::kind_of(key) == ledger::SubjectKind::kLicence ||
+      ledger::kind_of(key) == ledger::SubjectKind::kGrant)
+    view["standing"] = licence_standing(backend, key, subject);
   // Both follow from when the payout was ordered, and do not stand in it.
   ledger::proto::PayoutState payout;
   if (ledger::kind_of(key) == ledger::SubjectKind::kPayout && payout.ParseFromString(subject.fields)) {

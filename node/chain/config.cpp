@@ -7,6 +7,7 @@
 #include "ledger/values/organisation_code.h"
 #include "node/chain/node_files.h"
 #include "node/chain/settings_reader.h"
+#include "node/http/http_message.h"
 #include "node/runtime/whole_file.h"
 
 namespace circula::node {
@@ -248,8 +249,7 @@ class ConfigReader : SettingsReader {
     if (!name.empty() && !config_.http_origin)
       return fault("http.address_header requires http.origin: without a proxy, clients could set the header",
                    "http.address_header");
-    std::ranges::transform(name, name.begin(), [](unsigned char c) { return std::tolower(c); });
-    config_.http_address_header = std::move(name);
+    config_.http_address_header = lower_case(name);
   }
 
   BudgetLimits limits_of(const std::string& table, const BudgetLimits& fallback) {

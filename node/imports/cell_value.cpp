@@ -18,6 +18,7 @@
 #include "ledger/values/currency.h"
 #include "ledger/values/organisation_code.h"
 #include "ledger/values/pi_scan.h"
+#include "node/http/http_message.h"
 #include "node/imports/api_address.h"
 #include "node/imports/cell_link.h"
 #include "node/imports/cell_text.h"
@@ -70,8 +71,6 @@ struct CellCheck {
     if (done.has_cut && request.applies("redact")) note("cut", done.first);
   }
 };
-
-std::string lower_case(const std::string& text) { return boost::to_lower_copy(text, std::locale::classic()); }
 
 // Spreadsheets turn long numbers into 9.13502E+17 or 9.13502E17.
 bool is_rounded(const std::string& text) {

@@ -141,6 +141,8 @@ std::vector<Schema> alternatives_of(const ledger::SubjectKindRow& kind) {
     if (row.kind == kind.kind) rows.push_back(row);
   }
   if (rows.size() == 1) common.push_back({"fields", named(rows[0].fields()->name()), false});
+  if (kind.kind == ledger::SubjectKind::kLicence || kind.kind == ledger::SubjectKind::kGrant)
+    common.push_back({"standing", word_of({"upcoming", "active", "expired", "terminated"}), false});
   if (kind.kind == ledger::SubjectKind::kPayout) {
     common.push_back({"bank", text(), false});
     common.push_back({"paid_to", named("PaidTo"), false});

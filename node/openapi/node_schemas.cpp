@@ -12,15 +12,17 @@ Members clock_of_chain() {
 
 // A member, as the node that is asked sees it.
 Members member_of_chain() {
-  return {{"node_id", number()},        {"role", text()},    {"up", flag()},
-          {"program", or_null(text())}, {"rules", number()}, {"messages", number()}};
+  return {{"node_id", number()}, {"role", word_of({"voter", "learner"})},
+          {"up", flag()},        {"program", or_null(text())},
+          {"rules", number()},   {"messages", number()}};
 }
 
 Schema status_schema() {
   return object(
       "The node, its chain and how far it is",
       {has("node", number()),
-       has("role", text()),
+       has("role", word_of({"follower", "pre-candidate", "candidate", "leader", "learner", "guest", "leaving",
+                            "left"})),
        has("leader", number()),
        has("term", decimal()),
        has("origin", text()),
@@ -67,8 +69,8 @@ Schema node_schema() {
   const Schema finding = together(object({has("symptom", named("Words")), has("impact", named("Words")),
                                           has("cause", named("Words")), has("action", named("Words"))}),
                                   {named("Finding")});
-  return object({has("node_id", number()), has("role", text()), may_have("oid", text()),
-                 may_have("name", text()), has("up", flag()), has("counts", flag()),
+  return object({has("node_id", number()), has("role", word_of({"voter", "learner"})),
+                 may_have("oid", text()), may_have("name", text()), has("up", flag()), has("counts", flag()),
                  may_have("address", text()), may_have("program", or_null(text())),
                  may_have("rules", number()), may_have("clock_ahead_ms", decimal()),
                  may_have("executed_height", decimal()), may_have("behind", decimal()),

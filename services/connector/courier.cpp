@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 
 #include "client/files/typed_reference.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "crypto/try.h"
 #include "ledger/entitlements.h"
@@ -27,7 +28,7 @@ constexpr int kNewestContracts = 32;
 constexpr std::chrono::milliseconds kCourierTick{200};
 
 // Nobody must be charged for a delivery that the connector would then refuse to serve.
-bool would_serve(const boost::json::object& permission) {
+bool would_serve(api::Permission permission) {
   const auto allowed = check_allowed(permission);
   return allowed || allowed.error().code == Code::E_NOT_DELIVERED;
 }
@@ -79,13 +80,12 @@ bool has_filled_another(const Deal& deal, std::uint32_t n, const Publication& fi
 
 }  // namespace
 
-std::vector<std::uint32_t> milestones_to_deliver(const boost::json::object& contract) {
+std::vector<std::uint32_t> milestones_to_deliver(api::TaskSubject contract) {
   std::vector<std::uint32_t> milestones;
-  for (const boost::json::value& listed : array_at(contract, "tasks")) {
-    const boost::json::object& task = object_in(listed);
-    const std::string action = text_at(task, "action");
-    if (!task.contains("blocked") && (action == "deliver" || action == "deliver_again" || action == "finish"))
-      milestones.push_back(static_cast<std::uint32_t>(number_at(task, "milestone")));
+  for (const auto& task : contract.tasks()) {
+    const std::string action = task.action();
+    if (!task.has_blocked() && (action == "deliver" || action == "deliver_again" || action == "finish"))
+      milestones.push_back(static_cast<std::uint32_t>(task.milestone()));
   }
   return milestones;
 }
@@ -150,13 +150,13 @@ Result<void> Courier::serve_newest_contracts() {
   next_glance_ms_ = node::mono_ms() + std::chrono::milliseconds(kPollInterval).count();
   Round round;
   CIRCULA_TRY(round.now_s, uplink_.now_s());
-  CIRCULA_TRY(const auto page,
-              uplink_.client.get(fmt::format("/v1/tasks?kind=contract&limit={}", kNewestContracts)));
+  CIRCULA_TRY(const auto page, api::as<api::Tasks>(uplink_.client.get(
+                                   fmt::format("/v1/tasks?kind=contract&limit={}", kNewestContracts))));
   std::vector<Job> jobs;
-  for (const boost::json::value& item : array_at(page, "subjects")) {
-    const std::string seller = text_at(object_at(object_in(item), "fields"), "seller");
+  for (const auto& item : page.subjects()) {
+    const std::string seller = item.fields<api::ContractState>().seller();
     if (!site_.serves(seller)) continue;
-    CIRCULA_TRY(add_job(seller, object_in(item), jobs, round));
+    CIRCULA_TRY(add_job(seller, item, jobs, round));
   }
   if (!jobs.empty() && !has_newest_queued_.exchange(true)) {
     deliverer_.post([this, jobs, now_s = round.now_s] {
@@ -210,9 +210,10 @@ Result<void> Courier::record_deliveries(const std::vector<Job>& jobs, Round& rou
         std::span(jobs).subspan(first, std::min(ledger::kEntitlementQuestionsMax, jobs.size() - first));
     std::vector<std::string> ids;
     for (const Job& job : batch) ids.push_back(job.contract);
-    CIRCULA_TRY(const auto answer, ask_entitlements(delivery_uplink_.client, ids, {}, Freshness::kLatest));
+    CIRCULA_TRY(const auto answer, api::as<api::Entitlements>(ask_entitlements(delivery_uplink_.client, ids,
+                                                                               {}, Freshness::kLatest)));
     for (std::size_t at = 0; at < batch.size(); ++at) {
-      const auto planned = plan(batch[at], object_in(array_at(answer, "entitlements")[at]), round);
+      const auto planned = plan(batch[at], answer.entitlements()[at], round);
       if (planned) continue;
       const bool is_local = planned.error().code == Code::E_DIGEST || planned.error().code == Code::E_FILE;
       round.problems.push_back({is_local ? ProblemKind::kDamagedStore : ProblemKind::kUnproven,
@@ -254,25 +255,24 @@ Result<std::vector<Courier::Job>> Courier::find_jobs(Round& round) {
 Result<void> Courier::find_jobs_of(const std::string& seller, std::vector<Job>& jobs, Round& round) {
   CIRCULA_TRY(const auto subjects,
               uplink_.client.get_all("/v1/tasks?kind=contract&limit=1000&for=" + seller, "subjects"));
-  for (const boost::json::value& item : subjects) {
-    CIRCULA_TRY(add_job(seller, object_in(item), jobs, round));
+  for (const api::TaskSubject item : subjects) {
+    CIRCULA_TRY(add_job(seller, item, jobs, round));
   }
   return {};
 }
 
 // Leaves alone the products of which this connector knows nothing, and what a person has suspended.
-Result<void> Courier::add_job(const std::string& seller, const boost::json::object& subject,
-                              std::vector<Job>& jobs, Round& round) {
+Result<void> Courier::add_job(const std::string& seller, api::TaskSubject subject, std::vector<Job>& jobs,
+                              Round& round) {
   const bool is_own = seller == site_.oid();
   const auto is_published = [&](const std::string& id) {
     return (is_own && site_.store.knows(id)) || site_.folders.of(seller).knows(id);
   };
-  Job job{seller, text_at(subject, "id"), sold_title(subject), milestones_to_deliver(subject)};
+  Job job{seller, subject.id(), sold_title(subject), milestones_to_deliver(subject)};
   const ApiConfig* api = is_own ? site_.config.api_for(job.title) : nullptr;
-  for (const boost::json::value& listed : array_at(subject, "tasks")) {
-    const boost::json::object& task = object_in(listed);
-    const std::string action = task.contains("blocked") ? "" : text_at(task, "action");
-    const auto n = static_cast<std::uint32_t>(number_at(task, "milestone"));
+  for (const auto& task : subject.tasks()) {
+    const std::string action = task.has_blocked() ? "" : task.action();
+    const auto n = static_cast<std::uint32_t>(task.milestone());
     if (action != "start_metering" || api == nullptr) continue;
     if (!is_metered_api(api))
       round.problems.push_back(
@@ -280,8 +280,7 @@ Result<void> Courier::add_job(const std::string& seller, const boost::json::obje
            error(Code::E_CONFIG,
                  UserMessage("the API of {} has no logs to count; add the setting logs", job.title))});
     // An earlier month had no service, so it stays the buyer's to release.
-    else if (ledger::month_around(round.now_s)
-                 .contains(static_cast<Seconds>(number_at(task, "due_ms") / 1000))) {
+    else if (ledger::month_around(round.now_s).contains(static_cast<Seconds>(task.due_ms() / 1000))) {
       CIRCULA_TRY(add_month(round.months, job.contract, n));
     }
   }
@@ -307,17 +306,17 @@ Result<void> Courier::find_new_months(Round& round) {
 }
 
 // Plans at most one milestone, because each record expects the contract's version.
-Result<void> Courier::plan(const Job& job, const boost::json::object& entitlement, Round& round) {
-  const bool files = would_serve(object_at(entitlement, "files"));
+Result<void> Courier::plan(const Job& job, api::Entitlement entitlement, Round& round) {
+  const bool files = would_serve(entitlement.files());
   const bool has_api = job.seller == site_.oid() && site_.config.api_for(job.title) != nullptr;
-  const bool api = has_api && would_serve(object_at(entitlement, "api"));
+  const bool api = has_api && would_serve(entitlement.api());
   if (!files && !api) {
     const auto refusal = check_allowed(object_at(entitlement, has_api ? "api" : "files"));
     round.problems.push_back({ProblemKind::kRefused, job.contract, refusal.error()});
     return {};
   }
   Deal& deal = round.deals[job.contract] = deals_[job.contract];
-  if (deal.version == 0 || deal.version < number_at(entitlement, "version")) {
+  if (deal.version == 0 || deal.version < entitlement.version()) {
     CIRCULA_TRY(deal, prove_deal(delivery_uplink_.client, job.contract));
   }
   CIRCULA_TRY(const auto title, ledger::parse_object_name(job.title));

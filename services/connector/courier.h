@@ -7,6 +7,7 @@
 
 #include <atomic>
 
+#include "client/nodes/responses.h"
 #include "node/runtime/worker.h"
 #include "services/connector/mandates.h"
 #include "services/connector/served.h"
@@ -16,7 +17,7 @@
 namespace circula::cli::connector {
 
 // Of a contract as /v1/tasks lists it; ascending.
-[[nodiscard]] std::vector<std::uint32_t> milestones_to_deliver(const boost::json::object& contract);
+[[nodiscard]] std::vector<std::uint32_t> milestones_to_deliver(api::TaskSubject contract);
 // False once the milestone is delivered, or if a person has started or suspended its delivery.
 [[nodiscard]] bool awaits_connector(const Deal& deal, std::uint32_t n);
 // The file for a milestone: its own, else that of its due date or month, else for milestone 1 that of the licensed
@@ -60,13 +61,13 @@ class Courier {
   [[nodiscard]] Result<void> work(Round& round);
   [[nodiscard]] Result<std::vector<Job>> find_jobs(Round& round);
   [[nodiscard]] Result<void> find_jobs_of(const std::string& seller, std::vector<Job>& jobs, Round& round);
-  [[nodiscard]] Result<void> add_job(const std::string& seller, const boost::json::object& subject,
+  [[nodiscard]] Result<void> add_job(const std::string& seller, api::TaskSubject subject,
                                      std::vector<Job>& jobs, Round& round);
   [[nodiscard]] Result<void> find_new_months(Round& round);
   void report_unserved();
   void deliver(const std::vector<Job>& jobs, Seconds now_s);
   [[nodiscard]] Result<void> record_deliveries(const std::vector<Job>& jobs, Round& round);
-  [[nodiscard]] Result<void> plan(const Job& job, const boost::json::object& entitlement, Round& round);
+  [[nodiscard]] Result<void> plan(const Job& job, api::Entitlement entitlement, Round& round);
   [[nodiscard]] Result<void> add_delivery(const Deal& deal, std::uint32_t n, const Consignment& consignment,
                                           Round& round);
   [[nodiscard]] Result<std::optional<Consignment>> consignment(const Deal& deal, const Job& job,

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "client/nodes/names.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "client/proofs/proven_answer.h"
 #include "client/proofs/proven_fields.h"
@@ -187,16 +188,17 @@ Result<boost::json::object> ask_entitlements(NodeClient& client, std::span<const
   }
   for (const crypto::PublicKey& key : keys)
     key_list += (key_list.empty() ? "" : ",") + crypto::to_hex(key.view());
-  auto answer = client.get("/v1/entitlements?of=" + subjects + "&keys=" + key_list, freshness);
-  if (answer && (array_at(*answer, "entitlements").size() != ids.size() ||
-                 array_at(*answer, "keys").size() != keys.size()))
+  CIRCULA_TRY(auto answer, client.get("/v1/entitlements?of=" + subjects + "&keys=" + key_list, freshness));
+  if (const api::Entitlements listed = answer;
+      listed.entitlements().size() != ids.size() || listed.keys().size() != keys.size())
     return error(Code::E_UNAVAILABLE, "the node sent a malformed list");
   return answer;
 }
 
-Result<void> check_allowed(const boost::json::object& permission) {
-  if (flag_at(permission, "allowed")) return {};
-  const Code code = ledger::code_from_name(text_at(permission, "code")).value_or(Code::E_OK);
+Result<void> check_allowed(const boost::json::object& verdict) {
+  const api::Permission permission = verdict;
+  if (permission.allowed()) return {};
+  const Code code = ledger::code_from_name(permission.code()).value_or(Code::E_OK);
   return error(code == Code::E_OK ? Code::E_UNAVAILABLE : code, node::detail_at(permission));
 }
 

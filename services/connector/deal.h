@@ -8,6 +8,7 @@
 
 #include "client/drafts/drafting.h"
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 #include "client/proofs/proven_answer.h"
 #include "ledger/format/subject_key.h"
 #include "ledger/trade/contract.pb.h"
@@ -79,6 +80,6 @@ using Prover = std::function<Result<ProvenAnswer>(const ledger::SubjectKey&, con
                                                            std::span<const crypto::PublicKey> keys,
                                                            Freshness freshness);
 // The refusal in one of its objects that have the field `allowed`.
-[[nodiscard]] Result<void> check_allowed(const boost::json::object& permission);
+[[nodiscard]] Result<void> check_allowed(const boost::json::object& verdict);
 
 }  // namespace circula::cli::connector

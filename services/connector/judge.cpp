@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "crypto/try.h"
 #include "ledger/trade/monthly.h"
 #include "node/runtime/clock.h"
@@ -31,15 +32,14 @@ bool is_proven_milestone(const Deal& deal, std::uint32_t n, Seconds now_s) {
          ledger::month_around(now_s).contains(milestone->due_s());
 }
 
-Result<Permission> proven_permission(const Decision& decision, const boost::json::object& reported,
-                                     bool is_in_terms, Seconds key_end_s) {
+Result<Permission> proven_permission(const Decision& decision, api::Permission reported, bool is_in_terms,
+                                     Seconds key_end_s) {
   CIRCULA_TRY(check_allowed(reported));
   const Deal& deal = *decision.deal;
-  Permission permission{
-      std::clamp<Seconds>(std::min(signed_at(reported, "end_s"), key_end_s), 0, deal.end_s)};
-  for (const boost::json::value& n : array_at(reported, "milestones")) {
-    if (n.is_int64() && is_proven_milestone(deal, static_cast<std::uint32_t>(n.get_int64()), decision.time_s))
-      permission.milestones.push_back(static_cast<std::uint32_t>(n.get_int64()));
+  Permission permission{std::clamp<Seconds>(std::min(reported.end_s(), key_end_s), 0, deal.end_s)};
+  for (const auto& n : reported.milestones()) {
+    if (is_proven_milestone(deal, static_cast<std::uint32_t>(n), decision.time_s))
+      permission.milestones.push_back(static_cast<std::uint32_t>(n));
   }
   const auto* first = deal.milestone(1);
   if (!is_in_terms || !deal.is_running || (first != nullptr && permission.milestones.empty()))
@@ -61,14 +61,13 @@ Result<const Publications*> Judge::published_for(const std::string& id) {
   return &(published_[id] = std::move(publications));
 }
 
-Result<void> Judge::identify(const Question& question, const boost::json::object& entitlement,
-                             const boost::json::object& key, bool may_prove, Decision& decision) {
+Result<void> Judge::identify(const Question& question, api::Entitlement entitlement,
+                             api::EntitlementsKeysItem key, bool may_prove, Decision& decision) {
   if (question.previous) decision.deal = question.previous->deal;
   CIRCULA_TRY(check_allowed(key));
-  const std::string provider = text_at(entitlement, "provider");
-  if (!site_.serves(provider) || text_at(entitlement, "recipient") != text_at(key, "oid"))
-    return foreign_token();
-  if (decision.deal && (!may_prove || decision.deal->version >= number_at(entitlement, "version"))) return {};
+  const std::string provider = entitlement.provider();
+  if (!site_.serves(provider) || entitlement.recipient() != key.oid()) return foreign_token();
+  if (decision.deal && (!may_prove || decision.deal->version >= entitlement.version())) return {};
 
   const auto prove = [&]() -> Result<Deal> {
     CIRCULA_TRY(auto deal, prove_deal(uplink_.client, question.claimant.subject));
@@ -83,11 +82,11 @@ Result<void> Judge::identify(const Question& question, const boost::json::object
   return decision.deal ? Result<void>() : unproven_entitlement();
 }
 
-Result<void> Judge::offer_folder(const boost::json::object& entitlement, Decision& decision) {
+Result<void> Judge::offer_folder(api::Entitlement entitlement, Decision& decision) {
   const Deal& deal = *decision.deal;
   folders::FolderStore& store = site_.folders.of(deal.provider);
   const bool is_contract = deal.milestone(1) != nullptr;
-  const auto version = static_cast<std::uint32_t>(number_at(entitlement, "title_version"));
+  const auto version = static_cast<std::uint32_t>(entitlement.title_version());
   CIRCULA_TRY(auto folder, is_contract ? folder_of_contract(store, deal, decision.title)
                                        : store.folder({decision.title, version}));
   Readable readable{folder->chain.first(), folder->chain.newest()};
@@ -101,15 +100,14 @@ Result<void> Judge::offer_folder(const boost::json::object& entitlement, Decisio
 }
 
 // A contract receives what the ledger says was delivered; other deals, the newest file of the current version.
-Result<void> Judge::offer_files(const boost::json::object& entitlement, Decision& decision) {
+Result<void> Judge::offer_files(api::Entitlement entitlement, Decision& decision) {
   const Deal& deal = *decision.deal;
   CIRCULA_TRY(offer_folder(entitlement, decision));
   if (deal.provider != site_.oid()) return {};
   CIRCULA_TRY(const auto* for_title, published_for(decision.title));
   if (deal.milestone(1) == nullptr) {
-    const auto newest = newest_matching(*for_title, [&](const Publication& one) {
-      return one.version == number_at(entitlement, "title_version");
-    });
+    const auto newest = newest_matching(
+        *for_title, [&](const Publication& one) { return one.version == entitlement.title_version(); });
     if (newest && !decision.folder) decision.offered.push_back({0, newest});
     return {};
   }
@@ -143,26 +141,26 @@ Result<std::vector<DecisionPtr>> Judge::decide(std::span<const Question> questio
     keys.push_back(question.claimant.key);
   }
   const std::uint64_t asked_ms = node::mono_ms();
-  CIRCULA_TRY(const auto answer, ask_entitlements(uplink_.client, subjects, keys, Freshness::kLatest));
+  CIRCULA_TRY(const auto answer, api::as<api::Entitlements>(
+                                     ask_entitlements(uplink_.client, subjects, keys, Freshness::kLatest)));
   published_.clear();
   std::vector<DecisionPtr> decisions;
   for (std::size_t at = 0; at < questions.size(); ++at) {
-    const boost::json::object& entitlement = object_in(array_at(answer, "entitlements")[at]);
-    const boost::json::object& key = object_in(array_at(answer, "keys")[at]);
+    const auto entitlement = answer.entitlements()[at];
+    const auto key = answer.keys()[at];
     Decision decision;
     decision.asked_ms = asked_ms;
-    decision.time_s = std::min(static_cast<Seconds>(number_at(answer, "time_ms") / 1000), ledger::kTimeMax);
-    decision.is_scripted = text_at(answer, "clock") == "scripted" && site_.home.settings.clock == "scripted";
-    decision.title = text_at(entitlement, "title");
+    decision.time_s = std::min(static_cast<Seconds>(answer.time_ms() / 1000), ledger::kTimeMax);
+    decision.is_scripted = answer.clock() == "scripted" && site_.home.settings.clock == "scripted";
+    decision.title = entitlement.title();
     decision.key = identify(questions[at], entitlement, key, node::mono_ms() < prove_until_ms, decision);
     const auto title = ledger::parse_object_name(decision.title);
     if (decision.key && (!title || title->id != decision.deal->title)) decision.key = unproven_entitlement();
     if (decision.key) {
-      const Seconds key_end_s = signed_at(key, "end_s");
-      decision.files = proven_permission(decision, object_at(entitlement, "files"),
-                                         decision.deal->allows_files(), key_end_s);
-      decision.api =
-          proven_permission(decision, object_at(entitlement, "api"), decision.deal->allows_api, key_end_s);
+      const Seconds key_end_s = key.end_s();
+      decision.files =
+          proven_permission(decision, entitlement.files(), decision.deal->allows_files(), key_end_s);
+      decision.api = proven_permission(decision, entitlement.api(), decision.deal->allows_api, key_end_s);
       if (decision.api && decision.deal->provider != site_.oid()) decision.api = foreign_token();
     } else {
       decision.files = decision.api = decision.key.error();

@@ -6,6 +6,7 @@
 
 #include <memory>
 
+#include "client/nodes/responses.h"
 #include "ledger/entitlements.h"
 #include "services/connector/site.h"
 
@@ -62,10 +63,10 @@ class Judge {
                                                         std::uint64_t prove_until_ms);
 
  private:
-  [[nodiscard]] Result<void> identify(const Question& question, const boost::json::object& entitlement,
-                                      const boost::json::object& key, bool may_prove, Decision& decision);
-  [[nodiscard]] Result<void> offer_files(const boost::json::object& entitlement, Decision& decision);
-  [[nodiscard]] Result<void> offer_folder(const boost::json::object& entitlement, Decision& decision);
+  [[nodiscard]] Result<void> identify(const Question& question, api::Entitlement entitlement,
+                                      api::EntitlementsKeysItem key, bool may_prove, Decision& decision);
+  [[nodiscard]] Result<void> offer_files(api::Entitlement entitlement, Decision& decision);
+  [[nodiscard]] Result<void> offer_folder(api::Entitlement entitlement, Decision& decision);
   [[nodiscard]] Result<const Publications*> published_for(const std::string& id);
 
   Site& site_;

@@ -1,5 +1,6 @@
 #include "services/connector/publishers.h"
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "client/proofs/proven_fields.h"
 #include "ledger/assets/asset.h"
@@ -38,9 +39,9 @@ Result<std::uint32_t> check_hosted_product(NodeClient& client, const std::string
       return error(Code::E_ROLE, UserMessage("you neither made {} nor hold its right to operate", id));
   }
   if (product.grade() >= ledger::kGradeImportant) return sensitive_data();
-  CIRCULA_TRY(const auto answer, client.get("/v1/restrictions?of=product/" + id));
-  for (const boost::json::value& restriction : array_at(answer, "restrictions")) {
-    CIRCULA_TRY(check_allowed(object_in(restriction)));
+  CIRCULA_TRY(const auto answer, api::as<api::Restrictions>(client.get("/v1/restrictions?of=product/" + id)));
+  for (const auto& restriction : answer.restrictions()) {
+    CIRCULA_TRY(check_allowed(restriction));
   }
   return product.versions();
 }
@@ -60,8 +61,9 @@ Result<void> check_named(folders::FolderStore& store, const Token& token) {
 }  // namespace
 
 Result<Publisher> admit_publisher(Site& site, NodeClient& client, const Token& token) {
-  CIRCULA_TRY(const auto answer, ask_entitlements(client, {}, {&token.key, 1}, Freshness::kLatest));
-  CIRCULA_TRY(check_allowed(object_in(array_at(answer, "keys").front())));
+  CIRCULA_TRY(const auto answer,
+              api::as<api::Entitlements>(ask_entitlements(client, {}, {&token.key, 1}, Freshness::kLatest)));
+  CIRCULA_TRY(check_allowed(answer.keys().front()));
   CIRCULA_TRY(const auto key, proven_fields<proto::KeyState>(client, ledger::key_key(token.key)));
   if (!key) return contradicted_node();
   Publisher publisher{key->oid(),

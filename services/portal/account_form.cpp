@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "services/portal/mailed_codes.h"
 
@@ -42,9 +43,9 @@ Result<void> check_vault_usages(const ApplicationForm& form, bool is_clerk) {
 Result<void> check_registered_keys(const Call& call, const ApplicationForm& form) {
   for (const boost::json::value& item : vault_keys(form)) {
     const boost::json::object& key = object_in(item);
-    CIRCULA_TRY(const auto readers,
-                call.site.nodes.get_or_recent("/v1/readers?keys=" + text_at(key, "public_key")));
-    const std::string oid = text_at(only_key(readers), "oid"), usage = text_at(only_key(readers), "usage");
+    CIRCULA_TRY(const auto readers, api::as<api::Readers>(call.site.nodes.get_or_recent(
+                                        "/v1/readers?keys=" + text_at(key, "public_key"))));
+    const std::string oid = only_key(readers).oid(), usage = only_key(readers).usage();
     if ((!oid.empty() && oid != form.oid) || (!usage.empty() && usage != text_at(key, "usage")))
       return error(Code::E_KEY_REUSED,
                    "a key is already registered for another organisation or usage; create a new key", "keys");

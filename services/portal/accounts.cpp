@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "ledger/members/identity.h"
 #include "services/portal/applications.h"
 #include "services/portal/erasure.h"
@@ -21,19 +22,20 @@ Result<KeyLife> life_of_key(Nodes& nodes, const std::string& key, const std::str
   CIRCULA_TRY(const auto state, decode_subject<ledger::proto::KeyState>(*subject));
   if (state.oid() != oid || state.revoked_at_s() != 0) return KeyLife::kEnded;
   if (state.not_after_s() == 0) return KeyLife::kUsable;
-  const auto clock = nodes.get("/v1/clock");
+  const auto clock = api::as<api::LedgerTime>(nodes.get("/v1/clock"));
   if (!clock) return ledger_unreachable();
-  return signed_at(*clock, "ledger_time_ms") / 1000 < state.not_after_s() ? KeyLife::kUsable
-                                                                          : KeyLife::kEnded;
+  return static_cast<std::int64_t>(clock->ledger_time_ms()) / 1000 < state.not_after_s() ? KeyLife::kUsable
+                                                                                         : KeyLife::kEnded;
 }
 
 Result<bool> has_usable_key(Nodes& nodes, const SiteAccount& account) {
   std::vector<std::string> keys;
   for (const boost::json::value& key : account.keys) keys.push_back(text_at(object_in(key), "public_key"));
-  CIRCULA_TRY(const auto readers,
-              nodes.get_or_recent(fmt::format("/v1/readers?keys={}", fmt::join(keys, ","))));
-  for (const boost::json::value& key : array_at(readers, "keys")) {
-    if (flag_at(object_in(key), "active") && text_at(object_in(key), "oid") == account.oid) return true;
+  CIRCULA_TRY(
+      const auto readers,
+      api::as<api::Readers>(nodes.get_or_recent(fmt::format("/v1/readers?keys={}", fmt::join(keys, ",")))));
+  for (const auto& key : readers.keys()) {
+    if (key.active() && key.oid() == account.oid) return true;
   }
   KeyLife best = KeyLife::kUnregistered;
   for (const std::string& key : keys) {
@@ -53,8 +55,8 @@ Result<void> settle_account(Site& site, Nodes& nodes, const std::string& id) {
   }));
   if (!account) return {};
   if (!account->is_approved) {
-    CIRCULA_TRY(const auto readers, nodes.get_or_recent("/v1/readers?keys=" + id));
-    if (text_at(only_key(readers), "oid") != account->oid) return {};
+    CIRCULA_TRY(const auto readers, api::as<api::Readers>(nodes.get_or_recent("/v1/readers?keys=" + id)));
+    if (only_key(readers).oid() != account->oid) return {};
     CIRCULA_TRY(settle_application(site, id, account->oid));
   }
   const auto eligible = check_eligible(site, nodes, account->oid);

@@ -4,6 +4,7 @@
 
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "ledger/members/identity.pb.h"
 #include "node/runtime/clock.h"
 #include "services/portal/account_form.h"
@@ -225,9 +226,10 @@ Result<Application> readable_application(const Call& call, const std::string& id
   };
   auto application = stored();
   if (!application || application->status == "approved" || caller.key == id) return application;
-  CIRCULA_TRY(const auto answer, call.site.nodes.get_or_recent("/v1/readers?keys=" + id));
-  for (const boost::json::value& key : array_at(answer, "keys")) {
-    CIRCULA_TRY(settle_application(call.site, id, text_at(object_in(key), "oid")));
+  CIRCULA_TRY(const auto answer,
+              api::as<api::Readers>(call.site.nodes.get_or_recent("/v1/readers?keys=" + id)));
+  for (const auto& key : answer.keys()) {
+    CIRCULA_TRY(settle_application(call.site, id, key.oid()));
   }
   return stored();
 }
@@ -249,10 +251,10 @@ Result<void> settle_applications(Site& site, Nodes& nodes) {
   }));
   for (std::size_t at = 0; at < ids.size(); at += kKeysPerRequest) {
     const auto batch = std::span(ids).subspan(at, std::min(kKeysPerRequest, ids.size() - at));
-    CIRCULA_TRY(const auto answer, nodes.get(fmt::format("/v1/readers?keys={}", fmt::join(batch, ","))));
-    for (const boost::json::value& key : array_at(answer, "keys")) {
-      CIRCULA_TRY(
-          settle_application(site, text_at(object_in(key), "public_key"), text_at(object_in(key), "oid")));
+    CIRCULA_TRY(const auto answer,
+                api::as<api::Readers>(nodes.get(fmt::format("/v1/readers?keys={}", fmt::join(batch, ",")))));
+    for (const auto& key : answer.keys()) {
+      CIRCULA_TRY(settle_application(site, key.public_key(), key.oid()));
     }
   }
   return site.store.write([](Sql& sql) -> Result<void> {

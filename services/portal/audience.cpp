@@ -14,7 +14,7 @@ Result<bool> supervises(const Call& call, const std::string& oid) {
   if (!answer) {
     CIRCULA_TRY(answer, call.site.nodes.get_or_recent(target));
   }
-  return text_at(only_key(*answer), "access") == "supervisor";
+  return only_key(*answer).access() == "supervisor";
 }
 
 Result<bool> is_reader(const Call& call, const Readers& readers, const std::set<std::string>& audience) {

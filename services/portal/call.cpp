@@ -4,6 +4,7 @@
 #include <boost/algorithm/string.hpp>
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
@@ -15,13 +16,7 @@
 namespace circula::cli::portal {
 namespace {
 
-std::set<std::string> oids_at(const boost::json::object& object, std::string_view name) {
-  std::set<std::string> oids;
-  for (const boost::json::value& oid : array_at(object, name)) {
-    if (oid.is_string()) oids.emplace(oid.get_string());
-  }
-  return oids;
-}
+std::set<std::string> set_of(const std::vector<std::string>& oids) { return {oids.begin(), oids.end()}; }
 
 Error bad_field(UserMessage detail, std::string_view field) {
   return error(Code::E_REQUEST, std::move(detail), std::string(field));
@@ -29,17 +24,17 @@ Error bad_field(UserMessage detail, std::string_view field) {
 
 }  // namespace
 
-const boost::json::object& only_key(const boost::json::object& readers) {
-  static const boost::json::value none;
-  const boost::json::array& keys = array_at(readers, "keys");
-  return object_in(keys.empty() ? none : keys.front());
+api::ReadersKeysItem only_key(api::Readers readers) {
+  static const boost::json::object none;
+  const auto keys = readers.keys();
+  return keys.empty() ? api::ReadersKeysItem(none) : keys.front();
 }
 
 std::string recent_member(const Site& site, std::string_view authorization) {
   const auto key = signer_of_token(authorization.substr(authorization.find(' ') + 1));
   const auto answer =
       key ? site.nodes.recent("/v1/readers?keys=" + crypto::to_hex(key->view())) : std::nullopt;
-  return answer && flag_at(only_key(*answer), "active") ? text_at(only_key(*answer), "oid") : "";
+  return answer && only_key(*answer).active() ? only_key(*answer).oid() : "";
 }
 
 Result<void> Call::admit(Need need) {
@@ -47,13 +42,13 @@ Result<void> Call::admit(Need need) {
     CIRCULA_TRY(const auto key, verify_token(*token, request.origin, service::wall_seconds()));
     caller.key = crypto::to_hex(key.view());
     CIRCULA_TRY(const auto answer, site.nodes.get_or_recent("/v1/readers?keys=" + caller.key));
-    const boost::json::object& state = only_key(answer);
-    caller.registered_for = text_at(state, "oid");
-    if (flag_at(state, "active")) {
-      caller.oid = text_at(state, "oid");
-      caller.usage = text_at(state, "usage");
-      caller.can_write = caller.usage != "audit" && text_at(state, "status") != "exited";
-      caller.is_suspended = text_at(state, "status") == "suspended";
+    const api::ReadersKeysItem state = only_key(answer);
+    caller.registered_for = state.oid();
+    if (state.active()) {
+      caller.oid = state.oid();
+      caller.usage = state.usage();
+      caller.can_write = caller.usage != "audit" && state.status() != "exited";
+      caller.is_suspended = state.status() == "suspended";
       CIRCULA_TRY(site.organisation_quota.take(caller.oid, node::mono_ms()));
     }
   }
@@ -80,17 +75,16 @@ Result<Readers> Call::readers(const std::string& subject, const std::string& wit
   std::string target = fmt::format("/v1/readers?of={}&keys={}", percent_encoded(subject), caller.key);
   if (!with.empty()) target += "&with=" + percent_encoded(with);
   if (with_documents) target += "&documents=1";
-  const auto answer = site.nodes.get_or_recent(target);
+  const auto answer = api::as<api::Readers>(site.nodes.get_or_recent(target));
   if (!answer && answer.error().code != Code::E_NOT_PARTY) return answer.error();
   std::string access = "none";
-  if (answer && !caller.key.empty()) access = text_at(only_key(*answer), "access");
-  if (answer && caller.key.empty() && flag_at(*answer, "public") && with.empty()) access = "public";
+  if (answer && !caller.key.empty()) access = only_key(*answer).access().text;
+  if (answer && caller.key.empty() && answer->public_() && with.empty()) access = "public";
   if (access != "party" && access != "supervisor" && access != "public") {
     CIRCULA_TRY(require(Need::kMember));
     return not_party();
   }
-  return Readers{access, oids_at(*answer, "parties"), oids_at(*answer, "agents"),
-                 array_at(*answer, "documents")};
+  return Readers{access, set_of(answer->parties()), set_of(answer->agents()), array_at(*answer, "documents")};
 }
 
 Result<boost::json::object> Call::body(std::initializer_list<std::string_view> members,

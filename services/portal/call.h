@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "node/http/route_table.h"
 #include "services/portal/site.h"
@@ -54,7 +55,7 @@ struct Call {
 };
 
 // The entry for the one key that /v1/readers was asked about.
-[[nodiscard]] const boost::json::object& only_key(const boost::json::object& readers);
+[[nodiscard]] api::ReadersKeysItem only_key(api::Readers readers);
 // The organisation whose token this is, if its key has been active lately; otherwise empty. Never blocks.
 [[nodiscard]] std::string recent_member(const Site& site, std::string_view authorization);
 

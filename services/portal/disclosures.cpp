@@ -4,6 +4,7 @@
 #include <set>
 #include <thread>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "ledger/values/organisation_code.h"
 
@@ -12,12 +13,13 @@ namespace {
 
 Result<void> mark_documents_of(NodeClient& client, const std::string& subject,
                                std::vector<UploadUse>& uploads) {
-  CIRCULA_TRY(const auto readers, client.get("/v1/readers?documents=1&of=" + percent_encoded(subject)));
-  for (const boost::json::value& item : array_at(readers, "documents")) {
-    const std::string digest = text_at(object_in(item), "digest");
+  CIRCULA_TRY(const auto readers,
+              api::as<api::Readers>(client.get("/v1/readers?documents=1&of=" + percent_encoded(subject))));
+  for (const auto& item : readers.documents()) {
+    const std::string digest = item.digest();
     for (UploadUse& upload : uploads) {
       if (upload.digest == digest && upload.used_by.empty() &&
-          std::ranges::count(array_at(object_in(item), "signers"), boost::json::value(upload.owner)) != 0)
+          std::ranges::count(item.signers(), upload.owner) != 0)
         upload.used_by = subject;
     }
   }
@@ -37,9 +39,10 @@ bool mentions(const boost::json::value& value, const Names& names) {
 // Takes a quarter of the time, because the running portal shares the operator's budget on the node.
 Result<boost::json::object> changes_after(NodeClient& client, const std::string& cursor) {
   const auto began = std::chrono::steady_clock::now();
-  CIRCULA_TRY(auto page, client.get("/v1/changes?limit=1000" + (cursor.empty() ? "" : "&after=" + cursor),
-                                    Freshness::kLatest));
-  if (flag_at(page, "more")) std::this_thread::sleep_for(3 * (std::chrono::steady_clock::now() - began));
+  CIRCULA_TRY(auto page, api::as<api::Changes>(
+                             client.get("/v1/changes?limit=1000" + (cursor.empty() ? "" : "&after=" + cursor),
+                                        Freshness::kLatest)));
+  if (page.more()) std::this_thread::sleep_for(3 * (std::chrono::steady_clock::now() - began));
   return page;
 }
 
@@ -55,17 +58,17 @@ Result<void> find_disclosures(NodeClient& client, std::vector<UploadUse>& upload
     owners.insert(upload.owner);
   }
   for (std::string cursor; std::ranges::any_of(uploads, &is_sought);) {
-    CIRCULA_TRY(const auto page, changes_after(client, cursor));
-    for (const boost::json::value& change : array_at(page, "changes")) {
-      const std::string subject = text_at(object_in(change), "subject");
+    CIRCULA_TRY(const auto page, api::as<api::Changes>(changes_after(client, cursor)));
+    for (const auto& change : page.changes()) {
+      const std::string subject = change.subject();
       // A signature request has its digests in an encoded draft.
-      if (mentions(change, subject.starts_with("approval/") ? owners : digests) &&
+      if (mentions(change.json(), subject.starts_with("approval/") ? owners : digests) &&
           checked.insert(subject).second) {
         CIRCULA_TRY(mark_documents_of(client, subject, uploads));
       }
     }
-    if (!flag_at(page, "more")) break;
-    cursor = text_at(page, "after");
+    if (!page.more()) break;
+    cursor = std::to_string(page.after());
   }
   return {};
 }

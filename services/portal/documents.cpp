@@ -5,6 +5,7 @@
 #include <boost/json.hpp>
 #include <boost/url/pct_string_view.hpp>
 
+#include "client/nodes/responses.h"
 #include "ledger/values/organisation_code.h"
 #include "node/runtime/event_log.h"
 #include "services/portal/threads.h"
@@ -69,12 +70,10 @@ Result<References> references_of(const Call& call) {
   if (of->starts_with(kThreadPrefix)) return attachments_of(call, of->substr(kThreadPrefix.size()));
   CIRCULA_TRY(const auto readers, call.readers(*of, "", true));
   References found{{}, readers.access == "public"};
-  for (const boost::json::value& item : readers.documents) {
-    const boost::json::object& document = object_in(item);
-    Reference& reference =
-        found.all.emplace_back(Reference{text_at(document, "digest"), text_at(document, "field"), {}});
-    for (const boost::json::value& signer : array_at(document, "signers")) {
-      if (signer.is_string()) reference.owners.emplace_back(signer.get_string());
+  for (const api::ReadersDocumentsItem document : readers.documents) {
+    Reference& reference = found.all.emplace_back(Reference{document.digest(), document.field(), {}});
+    for (const std::string& signer : document.signers()) {
+      reference.owners.emplace_back(signer);
     }
   }
   return found;

@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/document_text.h"
 #include "ledger/values/calendar.h"
@@ -12,38 +13,37 @@ namespace circula::cli::portal {
 namespace {
 
 // As taskAddress() of the web UI.
-std::string task_link(const std::string& id, const boost::json::object& task) {
+std::string task_link(const std::string& id, api::Task task) {
   if (id.starts_with("ap-")) return "#/inbox/" + id;
-  std::string part =
-      task.contains("milestone") ? std::to_string(number_at(task, "milestone")) : text_at(task, "occasion");
+  std::string part = task.has_milestone() ? std::to_string(task.milestone()) : task.occasion();
   if (part.empty()) {
-    const boost::json::object& scope = object_at(task, "scope");
-    for (const auto& field : scope) part += (part.empty() ? "" : ".") + text_at(scope, field.key());
+    const auto scope = task.scope();
+    for (const auto& field : scope.json()) part += (part.empty() ? "" : ".") + text_at(scope, field.key());
   }
-  return fmt::format("#/tasks/{}/{}{}", percent_encoded(id), percent_encoded(text_at(task, "action")),
+  return fmt::format("#/tasks/{}/{}{}", percent_encoded(id), percent_encoded(task.action()),
                      part.empty() ? "" : "/" + percent_encoded(part));
 }
 
 // Enough of an id to tell objects apart.
 std::string brief_id(const std::string& id) { return id.substr(0, 9); }
 
-std::string task_text(const std::string& id, const boost::json::object& task, bool is_reminder) {
-  const std::string action = word(output_language(), "task_actions", text_at(task, "action"));
+std::string task_text(const std::string& id, api::Task task, bool is_reminder) {
+  const std::string action = word(output_language(), "task_actions", task.action());
   std::string text = is_reminder ? tr("Reminder: {} ({})", action, brief_id(id))
                                  : tr("To do: {} ({})", action, brief_id(id));
   // All three parties have this task before any contract exists.
-  if (text_at(task, "action") == "sign_contract")
+  if (task.action() == "sign_contract")
     text +=
         "\n" + tr("One party drafts it, normally the seller. The others then receive a signature request.");
-  if (text_at(task, "action") == "accept") text += "\n" + tr("Download or try the data first, and check it.");
-  if (text_at(task, "action") == "deliver")
+  if (task.action() == "accept") text += "\n" + tr("Download or try the data first, and check it.");
+  if (task.action() == "deliver")
     text += "\n" + tr("If the product is delivered automatically, no action is needed.");
-  if (text_at(task, "action") == "review_policy")
+  if (task.action() == "review_policy")
     text += "\n" + tr("If you agree with the change, no action is needed. Joining on a site causes one, "
                       "which protects your payouts.");
-  const std::uint64_t due_ms = number_at(task, "due_ms");
+  const std::uint64_t due_ms = task.due_ms();
   if (due_ms == 0) return text;
-  const std::string otherwise = text_at(task, "otherwise");
+  const std::string otherwise = task.otherwise();
   return text + "\n" +
          (otherwise.empty() ? tr("Due before {} (UTC+8).", minute_text(due_ms))
                             : tr("Due before {} (UTC+8). Otherwise {}.", minute_text(due_ms),
@@ -61,7 +61,7 @@ std::string message_text(const std::string& thread) {
 
 }  // namespace
 
-Notice task_notice(const std::string& id, const boost::json::object& task, bool is_reminder) {
+Notice task_notice(const std::string& id, api::Task task, bool is_reminder) {
   return {[=] { return task_text(id, task, is_reminder); }, task_link(id, task), !is_reminder};
 }
 

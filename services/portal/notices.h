@@ -5,6 +5,7 @@
 
 #include <boost/json/object.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/text/language.h"
 #include "services/portal/store.h"
 
@@ -21,7 +22,7 @@ struct Notice {
 };
 
 // `task` is as the node reports it, and `id` is its subject's.
-[[nodiscard]] Notice task_notice(const std::string& id, const boost::json::object& task, bool is_reminder);
+[[nodiscard]] Notice task_notice(const std::string& id, api::Task task, bool is_reminder);
 [[nodiscard]] Notice message_notice(const std::string& thread, bool is_for_applicant);
 [[nodiscard]] Notice application_notice(const std::string& id, std::string_view kind);
 [[nodiscard]] Notice invoice_notice(const std::string& contract);

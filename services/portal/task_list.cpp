@@ -5,6 +5,7 @@
 #include <cstring>
 #include <set>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -18,22 +19,18 @@ constexpr std::string_view kDutyPrefix = "duty:";
 constexpr std::string_view kTaskRoles[] = {"registrar", "regulator"};
 
 // A task with another deadline is a new one.
-std::string task_name(const boost::json::object& task) {
-  return fmt::format("{}/{}/{}/{}/{}", text_at(task, "action"), number_at(task, "milestone"),
-                     text_at(task, "occasion"), boost::json::serialize(object_at(task, "scope")),
-                     number_at(task, "due_ms"));
+std::string task_name(api::Task task) {
+  return fmt::format("{}/{}/{}/{}/{}", task.action(), task.milestone(), task.occasion(),
+                     boost::json::serialize(task.scope().json()), task.due_ms());
 }
 
-bool is_announced(const boost::json::object& task) {
-  return !flag_at(task, "optional") || task.contains("due_ms");
-}
+bool is_announced(api::Task task) { return !task.optional() || task.has_due_ms(); }
 
 std::int64_t fingerprint_of(const boost::json::array& tasks, TaskList::Candidates& candidates) {
   crypto::Sha256 hash;
-  for (const boost::json::value& item : tasks) {
-    const boost::json::object& task = object_in(item);
-    hash.update(task_name(task)).update(boost::json::serialize(array_at(task, "actors")));
-    for (const std::string& oid : candidates[text_at(task, "role")]) hash.update(oid);
+  for (const api::Task task : tasks) {
+    hash.update(task_name(task)).update(boost::json::serialize(boost::json::value_from(task.actors())));
+    for (const std::string& oid : candidates[task.role()]) hash.update(oid);
   }
   std::int64_t fingerprint = 0;
   std::memcpy(&fingerprint, hash.finish().view().data(), sizeof fingerprint);
@@ -75,14 +72,14 @@ Result<void> TaskList::load() {
   });
 }
 
-std::map<std::string, TaskList::Subject> TaskList::subjects_in(boost::json::object& page) const {
+std::map<std::string, TaskList::Subject> TaskList::subjects_in(const boost::json::object& page) const {
   std::map<std::string, Subject> subjects;
   for (const boost::json::value& item : array_at(page, of_ == Of::kTasks ? "subjects" : "duties")) {
     const boost::json::object& view = object_in(item);
     Subject& subject = subjects[std::string(of_ == Of::kTasks ? "" : kDutyPrefix) + text_at(view, "subject")];
     subject.id = text_at(view, "id");
-    for (const boost::json::value& task : array_at(view, "tasks")) {
-      if (is_announced(object_in(task))) subject.tasks.push_back(task);
+    for (const api::Task task : array_at(view, "tasks")) {
+      if (is_announced(task)) subject.tasks.push_back(task.json());
     }
     if (of_ == Of::kDuties)
       subject.tasks.push_back(boost::json::object{{"action", text_at(view, "action")},
@@ -119,12 +116,10 @@ TaskList::Known TaskList::announce(Sql& sql, const std::string& key, const Subje
     earlier[{text_in(row, "task"), text_in(row, "actor")}] = number_in(row, "remind_ms");
   if (!earlier.empty()) sql.run("DELETE FROM tasks WHERE subject = ?", key);
   Known known{subject.fingerprint, 0, sweep_};
-  for (const boost::json::value& item : subject.tasks) {
-    const boost::json::object& task = object_in(item);
+  for (const api::Task task : subject.tasks) {
     const std::string name = task_name(task);
-    const std::int64_t due_ms = signed_at(task, "due_ms");
-    for (const boost::json::value& value : array_at(task, "actors")) {
-      const std::string actor = value.is_string() ? std::string(value.get_string()) : "";
+    const std::int64_t due_ms = static_cast<std::int64_t>(task.due_ms());
+    for (const std::string& actor : task.actors()) {
       const auto seen = earlier.find({name, actor});
       const bool is_new = seen == earlier.end(),
                  is_due = !is_new && seen->second != 0 && seen->second <= ledger_ms;
@@ -147,9 +142,9 @@ TaskList::Known TaskList::announce(Sql& sql, const std::string& key, const Subje
 Result<std::optional<std::uint64_t>> TaskList::read_page(std::optional<std::uint64_t> cursor, int limit,
                                                          std::int64_t ledger_ms) {
   CIRCULA_TRY(auto page,
-              nodes_.get(fmt::format("{}limit={}{}",
-                                     of_ == Of::kTasks ? "/v1/tasks?" : "/v1/duties?status=open,overdue&",
-                                     limit, cursor ? fmt::format("&cursor={}", *cursor) : "")));
+              api::as<api::Tasks>(nodes_.get(fmt::format(
+                  "{}limit={}{}", of_ == Of::kTasks ? "/v1/tasks?" : "/v1/duties?status=open,overdue&", limit,
+                  cursor ? fmt::format("&cursor={}", *cursor) : ""))));
   std::map<std::string, Subject> changed;
   for (auto& [key, subject] : subjects_in(page)) {
     subject.fingerprint = fingerprint_of(subject.tasks, candidates_);
@@ -169,7 +164,7 @@ Result<std::optional<std::uint64_t>> TaskList::read_page(std::optional<std::uint
     return {};
   }));
   for (const auto& [key, known] : written) known_[key] = known;
-  return cursor_in(text_at(page, "next"));
+  return cursor_in(page.next());
 }
 
 // A cursor is the log index of the next subject's last change.

@@ -53,7 +53,7 @@ class TaskList {
   // Returns the cursor of the next page.
   [[nodiscard]] Result<std::optional<std::uint64_t>> read_page(std::optional<std::uint64_t> cursor, int limit,
                                                                std::int64_t ledger_ms);
-  [[nodiscard]] std::map<std::string, Subject> subjects_in(boost::json::object& page) const;
+  [[nodiscard]] std::map<std::string, Subject> subjects_in(const boost::json::object& page) const;
   [[nodiscard]] Result<void> add_eligible_actors(const std::string& key, Subject& subject);
   [[nodiscard]] Known announce(Sql& sql, const std::string& key, const Subject& subject,
                                std::int64_t ledger_ms) const;

@@ -2,6 +2,7 @@
 
 #include <boost/json.hpp>
 
+#include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "client/proofs/current_voters.h"
 #include "ledger/members/identity.pb.h"
@@ -33,12 +34,12 @@ Watcher::Watcher(Site& site, const NodeClient& model)
 
 Result<void> Watcher::poll() {
   CIRCULA_TRY(site_.nodes.get("/v1/readers"));  // for readiness
-  CIRCULA_TRY(const auto clock, site_.nodes.get("/v1/clock"));
+  CIRCULA_TRY(const auto clock, api::as<api::LedgerTime>(site_.nodes.get("/v1/clock")));
   // The time of an idle chain does not advance.
   ledger_ms_ =
-      std::max(signed_at(clock, "ledger_time_ms"), text_at(clock, "clock") == "scripted" ? 0 : now_ms());
+      std::max(static_cast<std::int64_t>(clock.ledger_time_ms()), clock.clock() == "scripted" ? 0 : now_ms());
   // Two, because the node's lists include a block only once it is final.
-  if (const std::string height = text_at(clock, "height"); std::exchange(height_, height) != height)
+  if (const std::string height = std::to_string(clock.height()); std::exchange(height_, height) != height)
     sweeps_owed_ = 2;
   CIRCULA_TRY(tasks_.read_head(ledger_ms_));
   CIRCULA_TRY(duties_.read_head(ledger_ms_));

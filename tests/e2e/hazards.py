@@ -103,12 +103,16 @@ class Offers(HazardTest):
         self.seller.await_status(contract, "delivered")
         key = self.market.run("buyer", "token", contract)["token"]
         self.assertEqual(self.connector.authorise(sale["product"], key), "204")
+        licence = contract.replace("ct-", "lc-")
+        self.assertEqual(self.market.run("buyer", "show", licence)["standing"], "active")
 
         self.seller.advance("--by", "32d")
         self.seller.await_status(contract, "delivered", 2)
         await_value(lambda: self.connector.authorise(sale["product"], key), "204")
         self.seller.advance("--by", "32d")
         await_value(lambda: self.connector.authorise(sale["product"], key), "403 E_LICENCE_INACTIVE")
+        self.seller.advance("--by", "350d")
+        self.assertEqual(self.market.run("buyer", "show", licence)["standing"], "expired")
 
 
 class Titles(HazardTest):

@@ -1,6 +1,6 @@
 // Days and times as the ledger has them, at UTC+8, wherever the reader is.
 
-import { timeTextMs } from "circula/internal";
+import { dayMs, offsetMs, timeTextMs } from "circula/internal";
 import { language, locale } from "./language.ts";
 
 export type Milliseconds = string | number | bigint;
@@ -65,8 +65,7 @@ export function period(fromMs: bigint, toMs: bigint): string {
   return day(fromMs) === day(last) ? day(last) : `${day(fromMs)} – ${day(last)}`;
 }
 
-export const offsetMs = 8 * 3_600_000;
-export const dayMs = 86_400_000;
+export { dayMs, offsetMs };
 
 /** Creating a format takes far longer than using it. */
 const formats = new Map<string, Intl.DateTimeFormat>();

@@ -8,7 +8,7 @@ export const status = {
   leader: 2,
   fingerprint: "3f1c-77aa-90d2",
   rehearsal: false,
-  version: "0.2.0",
+  version: "0.6.0",
   voters: 4,
   voters_up: 4,
   finality_quorum: 3,

@@ -27,13 +27,15 @@ const rowOf: Record<string, (id: string) => object> = {
   product: (id) => ({ ...product(id), rights: [{ id: `${id}/O` }] }),
   asset: product,
   listing: (id) => listing(id, us),
-  licence: (id) =>
-    subject(`licence/lc-${id.slice(3)}`, {
+  licence: (id) => ({
+    standing: "active",
+    ...subject(`licence/lc-${id.slice(3)}`, {
       product: id,
       contract: `ct-${id.slice(3)}`,
       licensee: us,
       licensor: other,
     }),
+  }),
   payout: (id) =>
     subject(`payout/po-${id.slice(3)}`, {
       ...{ payee: us, exchange: other, currency: "CNY", amount_minor: `${Number(id.slice(3))}00` },

@@ -62,8 +62,7 @@ const synonyms = {
 };
 
 /** Released wording, and the words that the readers accept in other people's files. */
-const keepsSynonyms =
-  /\/(documents\/words|import\/definition|reconciliation\/vocabulary)\.json$/;
+const keepsSynonyms = /\/(documents\/words|import\/definition|reconciliation\/vocabulary)\.json$/;
 
 const usesIn = (source: Source) =>
   pairsIn(source).map(([en, zh]) => {

@@ -66,5 +66,24 @@ writeModule(
     .join("\n"),
 );
 
+const bodies = new Map(
+  JSON.parse(read("definitions/ledger_types.json"))
+    .flatMap((/** @type {{ records?: string[][] }} */ { records = [] }) => records)
+    .map((/** @type {string[]} */ [, version, name, body]) => [`${name} ${version}`, body]),
+);
+const textLimits = Object.entries(JSON.parse(read("definitions/text_fields.json")).records).map(
+  ([record, fields]) => [
+    bodies.get(record),
+    Object.fromEntries(
+      Object.entries(fields).map(([path, { bytes, characters }]) => [path, bytes ?? -characters]),
+    ),
+  ],
+);
+writeModule(
+  "text_limits",
+  `/** By record body and path: the most bytes of a free text or, if negative, its most characters. */
+export const textLimits: Readonly<Record<string, Readonly<Record<string, number>>>> = ${JSON.stringify(Object.fromEntries(textLimits))};`,
+);
+
 const forms = read("sdk/js/record_forms.json").trim();
 writeModule("forms", `export const formRows = ${forms} as const;`);

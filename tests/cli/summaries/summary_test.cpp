@@ -133,7 +133,8 @@ TEST(Summary, marks_a_bad_amount_in_a_consequence) {
 TEST(Summary, omits_consequences_of_a_newer_node) {
   const auto rows = [](const char* kind, const char* code) {
     const boost::json::object one{{"kind", kind}, {"code", code}, {"values", boost::json::object()}};
-    return consequence_rows({{"consequences", boost::json::array({boost::json::value(one)})}}, {}, 100);
+    const boost::json::object record{{"consequences", boost::json::array({boost::json::value(one)})}};
+    return consequence_rows(record, {}, 100);
   };
   EXPECT_EQ(
       rows("irreversible", "waiver"),

@@ -73,8 +73,7 @@ export function Table<Row>(props: TableProps<Row>) {
   const name = useId();
   const say = words();
   const isLong = rows.length > Math.min(pageSize, 10) && columns.some(textOf);
-  const save = () =>
-    downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvText(csvRows(columns, rows)));
+  const save = () => downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvText(csvRows(columns, rows)));
   useEffect(() => {
     if (isLoading && isCurrent) more?.();
   }, [isLoading, isCurrent, more]);
@@ -188,10 +187,7 @@ const sortIcons = { ascending: ArrowUp, descending: ArrowDown };
 const classOf = <Row,>({ figures, isMinor }: Column<Row>) =>
   `${figures ? "figures" : ""} ${isMinor ? "minor" : ""}`;
 
-export function csvRows<Row>(
-  columns: readonly Column<Row>[],
-  rows: readonly Row[],
-): string[][] {
+export function csvRows<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[][] {
   const saved = columns.filter((column) => column.csv);
   const cell = ({ csv, figures }: Column<Row>, row: Row) => {
     const text = csv?.(row) ?? "";

@@ -2,10 +2,10 @@ import type { Shape } from "circula";
 import { ask } from "../api.ts";
 import type { RelatedSubject } from "../api_types.ts";
 import type { AccountAt } from "../funds/address.ts";
-import { allPages, allRows } from "../ledger/all_pages.ts";
+import { allRows } from "../ledger/all_pages.ts";
 import type { Contract } from "../ledger/deal/contract.ts";
 import { disputeAbout, openDisputes } from "../ledger/deal/disputed.ts";
-import { type AnyLicence, licenceStatus } from "../ledger/deal/licence_status.ts";
+import type { AnyLicence } from "../ledger/deal/licence.ts";
 import { loadTasks } from "../ledger/deal/next.ts";
 import { orderNumber } from "../ledger/deal/order_number.ts";
 import { ledgerTime, relatedPath, relatedTo } from "../ledger/queries.ts";
@@ -108,12 +108,12 @@ export async function loadHeldOrders(oid: string, { exchange, currency }: Accoun
 }
 
 /** Licences from contracts, and those that holders granted directly. */
-export function licenceSides(subjects: readonly RelatedSubject<AnyLicence>[], oid: string, nowMs: number) {
-  const rows = subjects.map(({ id, fields }) => ({
+export function licenceSides(subjects: readonly RelatedSubject<AnyLicence>[], oid: string) {
+  const rows = subjects.map(({ id, fields, standing = "" }) => ({
     ...fields,
     id,
     product: fields.product ?? fields.subject ?? "",
-    status: licenceStatus(fields, nowMs),
+    status: standing,
   }));
   return {
     held: rows.filter(({ licensee }) => licensee === oid),
@@ -121,22 +121,18 @@ export function licenceSides(subjects: readonly RelatedSubject<AnyLicence>[], oi
   };
 }
 
+const activeAmong = (subjects: readonly RelatedSubject<AnyLicence>[], oid: string) =>
+  licenceSides(subjects, oid).held.filter(({ status }) => status === "active");
+
 /** Those among the 100 licences that changed last. */
 export async function loadActiveLicences(oid: string, signal: AbortSignal) {
-  const [{ subjects, next }, nowMs] = await Promise.all([
-    ask<{ subjects: RelatedSubject<AnyLicence>[]; next?: string }>(relatedPath(`org/${oid}`, licenceKinds), {
-      signal,
-    }),
-    ledgerTime(signal),
-  ]);
-  const active = licenceSides(subjects, oid, nowMs).held.filter(({ status }) => status === "active");
-  return { active, isWhole: !next };
+  const { subjects, next } = await ask<{ subjects: RelatedSubject<AnyLicence>[]; next?: string }>(
+    relatedPath(`org/${oid}`, licenceKinds),
+    { signal },
+  );
+  return { active: activeAmong(subjects, oid), isWhole: !next };
 }
 
 export async function loadAllActiveLicences(oid: string, signal: AbortSignal) {
-  const [subjects, nowMs] = await Promise.all([
-    allPages<RelatedSubject<AnyLicence>>(relatedPath(`org/${oid}`, licenceKinds, { limit: "1000" }), signal),
-    ledgerTime(signal),
-  ]);
-  return licenceSides(subjects, oid, nowMs).held.filter(({ status }) => status === "active");
+  return activeAmong(await relatedTo<AnyLicence>(`org/${oid}`, licenceKinds, signal), oid);
 }

@@ -10,7 +10,6 @@ import { Problem } from "../components/Problem.tsx";
 import { canSignHere } from "../connection.ts";
 import { deliversFolder } from "../ledger/deal/folder_delivery.ts";
 import { historyOf } from "../ledger/history.ts";
-import { unless } from "../ledger/queries.ts";
 import { subjectKey } from "../ledger/subject_address.ts";
 import { useLoaded } from "../loaded.ts";
 import { FromProofs } from "../proof/FromProofs.tsx";

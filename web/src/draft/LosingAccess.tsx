@@ -1,12 +1,12 @@
 import type { LedgerRecord } from "circula";
 import { Answer } from "../components/Answer.tsx";
 import { Banner } from "../components/Banner.tsx";
-import { type AnyLicence, licenceStatus } from "../ledger/deal/licence_status.ts";
+import type { AnyLicence } from "../ledger/deal/licence.ts";
 import { type OrderTarget, titlesUnder } from "../ledger/derived.ts";
 import { loadEach } from "../ledger/load_each.ts";
 import { Organisation, TitleName } from "../ledger/NameLinks.tsx";
 import { titleSubject } from "../ledger/names.ts";
-import { ledgerTime, relatedTo } from "../ledger/queries.ts";
+import { relatedTo } from "../ledger/queries.ts";
 import { listed } from "../listed.ts";
 import { useLoaded } from "../loaded.ts";
 import { bodyOf } from "./requests.ts";
@@ -15,16 +15,13 @@ import { words } from "./words.ts";
 /** The titles of each organisation whose licence is in force, or has yet to start. */
 async function loadLicensees(order: OrderTarget, signal: AbortSignal) {
   const { named, derived } = await titlesUnder(order, signal);
-  const [licences, nowMs] = await Promise.all([
-    loadEach([...named, ...derived], (id) =>
-      relatedTo<AnyLicence>(titleSubject(id), ["licence", "grant"], signal),
-    ),
-    ledgerTime(signal),
-  ]);
+  const licences = await loadEach([...named, ...derived], (id) =>
+    relatedTo<AnyLicence>(titleSubject(id), ["licence", "grant"], signal),
+  );
   const titles = new Map<string, Set<string>>();
-  for (const { fields } of licences.flat()) {
+  for (const { fields, standing } of licences.flat()) {
     const { licensee = "", product = fields.subject ?? "" } = fields;
-    if (["active", "upcoming"].includes(licenceStatus(fields, nowMs)))
+    if (standing !== "expired" && standing !== "terminated")
       titles.set(licensee, (titles.get(licensee) ?? new Set<string>()).add(product));
   }
   return [...titles];

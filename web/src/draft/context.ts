@@ -4,6 +4,7 @@ import { ask } from "../api.ts";
 import type { Status, Who } from "../api_types.ts";
 import { pinnedChainId } from "../connection.ts";
 import { readSubject } from "../ledger/queries.ts";
+import { dayMs } from "../time.ts";
 
 export interface SigningContext {
   readonly chainId: Uint8Array;
@@ -15,7 +16,7 @@ export interface SigningContext {
 }
 
 /** Long enough to collect signatures across a public holiday. */
-const lifetimeMs = 30 * 86_400_000;
+const lifetimeMs = 30 * dayMs;
 
 export const bytesOf = (hex: string) => fromHex(hex) ?? new Uint8Array();
 

@@ -1,5 +1,6 @@
 // An input is one of the SDK's field definitions, with everything needed to display and validate it.
 import { type FormField, fieldsOf } from "circula";
+import { textLimits } from "circula/internal";
 import { bySuffix, fieldLabel, suffixesOf } from "../ledger/labels/labels.ts";
 import type { Input, Source, Traits } from "./model.ts";
 import { objects, organisations } from "./sources.ts";
@@ -17,7 +18,7 @@ export function inputOf(parent: string, field: FormField): Input {
     hint: bySuffix(words().hints, place),
     members: field.kind === "group" ? fieldsOf(field.type).map((member) => inputOf(place, member)) : [],
     ...(field.kind === "group" && field.oneof ? {} : bySuffix(traits, place)),
-    ...statedLimit(field),
+    ...limitAt(place),
   } as Input;
   return { source: defaultSource(input), ...input };
 }
@@ -33,10 +34,8 @@ function defaultSource(input: Input): Source | undefined {
   return input.kind === "organisation" ? organisations() : undefined;
 }
 
-/** The SDK states length limits only in its help texts. */
-function statedLimit({ help }: FormField): Traits {
-  const [, most, unit] = /at most ([\d,]+) (bytes|characters)/.exec(help?.en ?? "") ?? [];
-  return most
-    ? { limit: { most: Number(most.replace(",", "")), unit: unit === "bytes" ? unit : "characters" } }
-    : {};
+function limitAt(place: string): Traits {
+  const [body = "", ...path] = place.split(".");
+  const most = textLimits[body]?.[path.join(".")];
+  return most ? { limit: { most: Math.abs(most), unit: most > 0 ? "bytes" : "characters" } } : {};
 }

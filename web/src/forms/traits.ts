@@ -17,7 +17,6 @@ import {
 } from "./sources.ts";
 
 const format = (pattern: RegExp, example: string): Traits => ({ format: { pattern, example } });
-const bytes = (most: number): Traits => ({ limit: { most, unit: "bytes" } });
 const organisation = (role?: string): Traits => ({ kind: "organisation", source: organisations(role) });
 const each = (keys: string, shared: Traits) =>
   Object.fromEntries(keys.split(" ").map((key) => [key, shared]));
@@ -65,10 +64,8 @@ export const traits: Readonly<Record<string, Traits>> = {
     hexLengths: [32],
   }),
 
-  ...each("title name coverage beside_because waived_because", bytes(200)),
-  ...each("reason note", { ...bytes(200), prominent: true }),
-  ...each("summary details.description", { ...bytes(2000), kind: "name", prominent: true }),
-  bank_name: bytes(60),
+  ...each("reason note", { prominent: true }),
+  ...each("summary details.description", { kind: "name", prominent: true }),
   last_four: format(/^[0-9A-Z]{4}$/, "4711"),
   id: format(/^[\w.-]{1,32}$/, "advance-1"),
   ...each("Product.register.description.schema Product.version.description.schema", {
@@ -79,7 +76,7 @@ export const traits: Readonly<Record<string, Traits>> = {
   ...each("holidays workdays", { ...format(/^\d{4}-\d\d-\d\d$/, "2027-10-01"), sorted: true }),
   ...each("possession signature", { hexLengths: [128, 130] }),
   ...each("order.account order.reference", { kind: "reference" }),
-  standards: { ...bytes(40), sorted: true },
+  standards: { limit: { most: 40, unit: "bytes" }, sorted: true },
 
   grade: { range: [1, 5], prominent: true },
   personal_information: { prominent: true },

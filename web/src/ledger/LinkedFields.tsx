@@ -12,7 +12,7 @@ import { ExternalLink } from "../components/ExternalLink.tsx";
 import { Id } from "../components/Id.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { capitalised, language } from "../language.ts";
-import { day, lastValid } from "../time.ts";
+import { day, dayMs, lastValid } from "../time.ts";
 import { type FieldFormat, FieldTree } from "./Fields.tsx";
 import { effectLabels } from "./labels/effects.ts";
 import { fieldLabel, optionLabel } from "./labels/labels.ts";
@@ -54,7 +54,7 @@ function readable(field: FieldDefinition, value: Json) {
   if (kind === "digest") return <Id value={(value as { digest?: string }).digest ?? ""} />;
   if (kind === "choice") return path === "status" ? <Status of={text} /> : optionLabel(path, text);
   if (field.kind === "time" && field.exclusive) return lastValid(text);
-  if (kind === "number" && /^(holi|work)days$/.test(path)) return day(Number(text) * 86_400_000);
+  if (kind === "number" && /^(holi|work)days$/.test(path)) return day(Number(text) * dayMs);
   if (kind === "number" && path !== "year") return count(text);
   if (kind !== "text") return undefined;
   if (path === "region" || path === "territory") return <UserText text={regionName(text)} />;

@@ -30,10 +30,12 @@ export function useName(subject: string): string | undefined {
 export function nameOf(subject: string): Promise<string | undefined> {
   const before = asked.get(subject);
   if (before) return before;
-  const name = fieldsOf(subject).then(nameIn, () => {
-    asked.delete(subject); // it may be had the next time
-    return undefined;
-  });
+  const name = fieldsOf(subject)
+    .then(nameIn)
+    .catch(() => {
+      asked.delete(subject); // it may be had the next time
+      return undefined;
+    });
   asked.set(subject, name);
   return name;
 }

@@ -8,13 +8,13 @@ import {
   isWorkbook,
   limits,
   looksLikeDate,
-  msPerDay,
   type Row,
   type Sheet,
   visibleSheets,
   withHeadings,
 } from "circula/internal";
 import { type Cell, Refusal, readTables } from "circula/tables";
+import { dayMs } from "../time.ts";
 import type { Sample, SampleField } from "./sample.ts";
 
 /** The data file itself may have gigabytes. */
@@ -74,7 +74,7 @@ function displayed(cell: Cell, has1904Dates: boolean | undefined): string {
   const text = formattedText(cell, has1904Dates);
   const dayPart = cell.isNumber && cell.format?.isDate ? Number(cell.text) % 1 : 0;
   if (dayPart > 0 && text && !text.includes(":"))
-    return `${text} ${new Date(Math.min(dayPart * msPerDay + 500, msPerDay - 1)).toISOString().slice(11, 19)}`;
+    return `${text} ${new Date(Math.min(dayPart * dayMs + 500, dayMs - 1)).toISOString().slice(11, 19)}`;
   const characters = Array.from(text || cell.text);
   return characters.slice(0, cellCharacters).join("") + (characters.length > cellCharacters ? "…" : "");
 }

@@ -1,8 +1,6 @@
 // Days as addresses have them, "2026-05-01", at UTC+8.
 
-import { isoDay } from "../time.ts";
-
-const dayMs = 86_400_000;
+import { dayMs, isoDay } from "../time.ts";
 
 export function startOf(day: string): number {
   return Date.parse(`${day}T00:00:00+08:00`);

@@ -36,7 +36,7 @@ export async function readRegister(typedId: string, signal: AbortSignal): Promis
   const [protection, nowMs, restriction] = await Promise.all([
     loadProtection(id, signal),
     ledgerTime(signal),
-    isDerived(registered) ? restrictionOf(titleSubject(id)) : undefined,
+    isDerived(registered) ? restrictionOf(titleSubject(typedId)) : undefined,
   ]);
   const inherited = restriction?.freeze?.inherited === false ? undefined : restriction;
   return { id, registered, protection, inherited, nowMs };

@@ -57,7 +57,8 @@ describe.skipIf(!chromiumPath || !program)(
     async function openTab(address = ""): Promise<Page> {
       const page = await context.newPage();
       page.on("request", (request) => {
-        const token = request.headers().authorization?.replace("Bearer ", "");
+        const { authorization } = request.headers();
+        const token = authorization?.replace("Bearer ", "");
         if (token && request.method() === "GET") sentTokens.set(page, token);
       });
       await page.goto(inject("app") + address);

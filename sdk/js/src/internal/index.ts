@@ -21,6 +21,7 @@ export { type StoryPart, type StoryRow, storyLabel, storyRows } from "../documen
 export * from "../generated/features.ts";
 export { outcomes } from "../generated/outcomes.ts";
 export { standardTitles } from "../generated/standards.ts";
+export { textLimits } from "../generated/text_limits.ts";
 export { currencyDecimals, objectKinds } from "../generated/values.ts";
 export { readTerms } from "../income/ledger_terms.ts";
 export { provenTerms } from "../income/proven_agreements.ts";
@@ -49,7 +50,7 @@ export { quotedText, shownText } from "../records/words/quoted.ts";
 export { type BankRow, bankRowClassifier } from "../tables/bank_rows.ts";
 export { AmountParser, comparableText, shiftedDecimal } from "../tables/cell_amount.ts";
 export { DateParser, looksLikeDate } from "../tables/cell_date.ts";
-export { contains, type DayRange, dayOf, msPerDay, wholeMonths, widened } from "../tables/days.ts";
+export { contains, type DayRange, dayOf, wholeMonths, widened } from "../tables/days.ts";
 export {
   countText,
   type Figure,
@@ -110,7 +111,7 @@ export { connectorPath, originInLink } from "../values/connector_origin.ts";
 export { parseObjectId } from "../values/object_id.ts";
 export { isOrganisationCode } from "../values/organisation_code.ts";
 export { accountDigest, addressDigest, referenceForm } from "../values/reference.ts";
-export { parseTime, timeText, timeTextMs } from "../values/time.ts";
+export { dayMs, offsetMs, parseTime, timeText, timeTextMs } from "../values/time.ts";
 export { parseUnitPrice, unitPriceText } from "../values/unit_price.ts";
 export { assetWords, operationWords, recordLabel } from "../values/words.ts";
 export { type ProofDetails, readDetails } from "../verify/details.ts";

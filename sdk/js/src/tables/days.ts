@@ -1,16 +1,15 @@
 /** Days since 1970-01-01. */
 export type Day = number;
 
+import { dayMs } from "../values/time.ts";
 export interface DayRange {
   readonly first: Day;
   /** Inclusive. */
   readonly last: Day;
 }
 
-export const msPerDay = 86_400_000;
-
-export const dayOf = (isoDate: string): Day => Date.parse(isoDate) / msPerDay;
-export const isoDate = (day: Day): string => new Date(day * msPerDay).toISOString().slice(0, 10);
+export const dayOf = (isoDate: string): Day => Date.parse(isoDate) / dayMs;
+export const isoDate = (day: Day): string => new Date(day * dayMs).toISOString().slice(0, 10);
 export const contains = ({ first, last }: DayRange, day: Day): boolean => first <= day && day <= last;
 
 export const widened = (range: DayRange | undefined, day: Day): DayRange => ({
@@ -19,9 +18,9 @@ export const widened = (range: DayRange | undefined, day: Day): DayRange => ({
 });
 
 export function wholeMonths({ first, last }: DayRange): DayRange {
-  const end = new Date(last * msPerDay);
+  const end = new Date(last * dayMs);
   return {
-    first: new Date(first * msPerDay).setUTCDate(1) / msPerDay,
-    last: end.setUTCMonth(end.getUTCMonth() + 1, 0) / msPerDay,
+    first: new Date(first * dayMs).setUTCDate(1) / dayMs,
+    last: end.setUTCMonth(end.getUTCMonth() + 1, 0) / dayMs,
   };
 }

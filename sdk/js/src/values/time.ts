@@ -2,7 +2,8 @@
 // records carry any number.
 import { LedgerError } from "./problem.ts";
 
-const offsetMs = 8 * 3_600_000;
+export const offsetMs = 8 * 3_600_000;
+export const dayMs = 86_400_000;
 const earliestMs = -62_135_625_600_000n; // 0001-01-01T00:00:00+08:00
 const latestMs = 253_402_271_999_000n; // 9999-12-31T23:59:59+08:00
 

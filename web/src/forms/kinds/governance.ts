@@ -1,7 +1,7 @@
 import { fieldsOf, Invite, type JsonObject, Member, ParameterChange, type Shape } from "circula";
 import { decode, fromBase64, toView } from "circula/internal";
 import { orUndefined } from "../../or_undefined.ts";
-import { isoDay } from "../../time.ts";
+import { dayMs, isoDay } from "../../time.ts";
 import { inputOf } from "../inputs.ts";
 import { lookUp } from "../lookup.ts";
 import type { Input, Values } from "../model.ts";
@@ -41,7 +41,7 @@ const replacedValues: Readonly<Record<string, (change: JsonObject) => Promise<ob
   async calendar({ year }) {
     const { holidays, workdays } = (await lookUp<Shape<"Parameters">>("config/parameters")) ?? {};
     const inYear = (days: readonly number[] = []) =>
-      days.map((day) => isoDay(day * 86_400_000)).filter((date) => date.startsWith(`${year}-`));
+      days.map((day) => isoDay(day * dayMs)).filter((date) => date.startsWith(`${year}-`));
     return { before: { holidays: inYear(holidays), workdays: inYear(workdays) } };
   },
   async parameter({ parameter }) {

@@ -36,25 +36,20 @@ const words = inBothLanguages(
   },
 );
 
-const bytes = (most: number) => ({ limit: { most, unit: "bytes" } }) as const;
-
 function entryContent(operation: string): Adapter {
   const grounds = (attribute: string) => ({
-    ...bytes(1000),
     required: true,
     when: (values: Values) => values[`${operation}.attribute`] === attribute,
   });
   return {
     inputs: () => ({
-      code: { ...bytes(200), caption: words().codeLabel, hint: words().code },
-      data_items: { ...bytes(700), ...prominent },
+      code: { caption: words().codeLabel, hint: words().code },
+      data_items: prominent,
       attribute: { ...prominent, hint: words().attribute },
       conditions: grounds("conditional"),
       legal_basis: grounds("not_shared"),
       modes: prominent,
       grade: { range: [1, 6], hint: words().grade },
-      keywords: bytes(100),
-      format: bytes(200),
       landing_page: { format: { pattern: /^https?:\/\/\S+$/, example: "https://example.com/data" } },
     }),
     complete(body) {

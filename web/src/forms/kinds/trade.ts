@@ -53,17 +53,16 @@ function completeConnector(body: Completion): void {
 
 /** The details in the seller's own words. The auxiliary flag `has_own_words` selects them. */
 function ownWordsInputs(operation: string) {
-  const input = (most: number) => ({
+  const input = {
     kind: "name" as const,
     required: false,
-    limit: { most, unit: "bytes" as const },
     when: (values: Values) => Boolean(values[`${operation}.has_own_words`]),
-  });
+  };
   return {
     has_own_words: { ...computed, kind: "flag" as const },
-    "details.category_name": input(500),
-    "details.price_unit": input(60),
-    "details.business_contact": input(200),
+    "details.category_name": input,
+    "details.price_unit": input,
+    "details.business_contact": input,
   };
 }
 

@@ -7,19 +7,19 @@ import { words } from "./words.ts";
 
 /** The file equals the command's, in either language. */
 const commandKinds = {
-      tax: "tax",
-      fixed: "fixed amount",
-      percent: "percentage",
-      tiered: "percentage by tiers",
-      royalty: "royalty",
-      recoup: "investment recouped",
-      overflow: "above the cap of another party",
-      advance: "advance repaid",
-      withhold: "withheld from another party",
-      share: "share",
-      top_up: "topped up by a guarantor",
-      given: "paid as guarantor",
-    };
+  tax: "tax",
+  fixed: "fixed amount",
+  percent: "percentage",
+  tiered: "percentage by tiers",
+  royalty: "royalty",
+  recoup: "investment recouped",
+  overflow: "above the cap of another party",
+  advance: "advance repaid",
+  withhold: "withheld from another party",
+  share: "share",
+  top_up: "topped up by a guarantor",
+  given: "paid as guarantor",
+};
 
 export function incomeCsv(lines: readonly Line[], currency: string, names: KnownNames, balances?: Balances) {
   const rows = lines.map((line) => ({

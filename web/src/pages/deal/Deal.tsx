@@ -20,7 +20,6 @@ import { Documents } from "../../documents/Documents.tsx";
 import { AvailableFunds } from "../../funds/AvailableFunds.tsx";
 import { CodeLabel } from "../../ledger/CodeLabel.tsx";
 import { disputeAbout } from "../../ledger/deal/disputed.ts";
-import { licenceStatus } from "../../ledger/deal/licence_status.ts";
 import { quantityText } from "../../ledger/deal/quantity.ts";
 import { isPurchase } from "../../ledger/deal/standing_offer.ts";
 import { addressOfTask } from "../../ledger/deal/task_address.ts";
@@ -155,7 +154,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
       <Columns
         side={[
           contract && <Documents of={[contract.subject, ...sales]} version={contract.version} />,
-          licence && <Licence fields={licence.fields} nowMs={deal.nowMs} />,
+          licence && <Licence {...licence} />,
           <Secondary title={say.timeline}>
             <History deal={deal} reader={reader} />
           </Secondary>,
@@ -171,11 +170,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
           />
         ))}
         {contract && licence && terms.buyer === reader && (
-          <GetData
-            of={contract}
-            onOutdated={reload}
-            isLicensed={licenceStatus(licence.fields, deal.nowMs) === "active"}
-          />
+          <GetData of={contract} onOutdated={reload} isLicensed={licence.standing === "active"} />
         )}
         <Summary deal={deal} />
         {contract && <Milestones deal={deal} reader={reader} />}

@@ -1,15 +1,16 @@
 import { count } from "../../amount.ts";
+import type { Subject } from "../../api_types.ts";
 import { Facts } from "../../components/Facts.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { DealStatus } from "../../deals/status.tsx";
 import { words } from "../../deals/words.ts";
-import { type AnyLicence, licenceStatus } from "../../ledger/deal/licence_status.ts";
+import type { AnyLicence } from "../../ledger/deal/licence.ts";
 import { Purposes } from "../../ledger/deal/Purposes.tsx";
 import { regionName } from "../../ledger/places.ts";
 import { choiceTitle } from "../../ledger/words.ts";
 import { day, lastValid } from "../../time.ts";
 
-export function Licence({ fields, nowMs }: { fields: AnyLicence; nowMs: number }) {
+export function Licence({ fields, standing }: Pick<Subject<AnyLicence>, "fields" | "standing">) {
   const {
     acts,
     modes,
@@ -28,7 +29,7 @@ export function Licence({ fields, nowMs }: { fields: AnyLicence; nowMs: number }
           [
             say.status,
             [
-              <DealStatus of={licenceStatus(fields, nowMs)} />,
+              standing && <DealStatus of={standing} />,
               " ",
               fields.status === "conditional" && say.conditional,
             ],

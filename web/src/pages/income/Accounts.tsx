@@ -11,7 +11,6 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { wordFor } from "../../ledger/words.ts";
 import { words as accountWords } from "../../statements/account_words.ts";
 import { words } from "../../statements/words.ts";
-import { day } from "../../time.ts";
 import type { PeriodAccounts } from "./accounts.ts";
 import type { Statement } from "./load.ts";
 import { PayoutTable } from "./PayoutTable.tsx";

@@ -3,7 +3,7 @@ import { loadAttestations } from "../../ledger/assessments/reports.ts";
 import { clearingPartners } from "../../ledger/clearing.ts";
 import { isStanding } from "../../ledger/deal/standing_offer.ts";
 import type { OperatedFields, OperationFields } from "../../ledger/operation/terms.ts";
-import { ifFound, ledgerTime, readSubject, unless } from "../../ledger/queries.ts";
+import { ifFound, ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
 import { type Offer, statusAt } from "../../listings/offer.tsx";
 

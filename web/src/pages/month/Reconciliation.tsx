@@ -4,7 +4,6 @@ import {
   contains,
   type DayRange,
   limits,
-  msPerDay,
   orRefusal,
   type Profile,
   plainAmount,
@@ -27,7 +26,7 @@ import { language } from "../../language.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "../../month_end/bank_words.ts";
 import { ReadingOptions, settingHint, TextOption } from "../../month_end/ReadingOptions.tsx";
-import { day as dayText } from "../../time.ts";
+import { dayMs, day as dayText } from "../../time.ts";
 import { readLedgerAccount } from "./bank/ledger_account.ts";
 import type { Books } from "./load.ts";
 import { balanceText, daysOf, type Outcome, verdictOf } from "./outcome.ts";
@@ -100,7 +99,7 @@ export default function Reconciliation({ books }: { books: Books }) {
             {file && <UserText text={file.name} />}
           </Field>
           <TextOption
-            name={say.balanceOn(dayText(period ? period.last * msPerDay : books.endMs - 1))}
+            name={say.balanceOn(dayText(period ? period.last * dayMs : books.endMs - 1))}
             hint={say.balanceHint}
             error={closing instanceof Refusal ? say.invalidAmount(money(123_456_789n, currency)) : undefined}
             currency={currency}

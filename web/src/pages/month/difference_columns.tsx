@@ -1,4 +1,4 @@
-import { type Difference, dayOfDifference, msPerDay } from "circula/internal";
+import { type Difference, dayOfDifference } from "circula/internal";
 import { isoDate } from "circula/tables";
 import { to } from "../../address.ts";
 import { Badge } from "../../components/Badge.tsx";
@@ -10,6 +10,7 @@ import { subjectFields } from "../../ledger/queries.ts";
 import { isObjectId, subjectAddress, subjectKey } from "../../ledger/subject_address.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "../../month_end/bank_words.ts";
+import { dayMs } from "../../time.ts";
 import type { Books } from "./load.ts";
 
 export function differenceColumns(books: Books): Column<Difference>[] {
@@ -23,7 +24,7 @@ export function differenceColumns(books: Books): Column<Difference>[] {
       ),
       csv: ({ kind }) => say.differences[kind],
     },
-    dayColumn(say.roles.date, (row) => dayOfDifference(row) * msPerDay),
+    dayColumn(say.roles.date, (row) => dayOfDifference(row) * dayMs),
     {
       title: say.roles.reference,
       show: ({ line }) => line?.references[0] && <UserText text={line.references[0]} most={60} />,

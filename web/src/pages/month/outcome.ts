@@ -1,11 +1,11 @@
 // The verdict of a reconciliation, and its explanation for the page and the downloaded report.
 
-import { type Comparison, contains, dayOf, msPerDay, sumOf, wholeMonths, widened } from "circula/internal";
+import { type Comparison, contains, dayOf, sumOf, wholeMonths, widened } from "circula/internal";
 import type { Statement } from "circula/reconciliation";
 import { count, money } from "../../amount.ts";
 import { language } from "../../language.ts";
 import { words } from "../../month_end/bank_words.ts";
-import { month, shortDay } from "../../time.ts";
+import { dayMs, month, shortDay } from "../../time.ts";
 import type { Books } from "./load.ts";
 
 export interface Outcome {
@@ -72,7 +72,7 @@ export function summaryOf(outcome: Outcome): string[] {
   const { books, statement, comparison, closingMinor } = outcome;
   const { period, ledger } = comparison;
   return [
-    say.period(shortDay(period.first * msPerDay), shortDay(period.last * msPerDay)) + linesText(comparison),
+    say.period(shortDay(period.first * dayMs), shortDay(period.last * dayMs)) + linesText(comparison),
     closingMinor === undefined
       ? say.noBalance
       : balanceText(closingMinor - ledger.closingMinor, books.currency),

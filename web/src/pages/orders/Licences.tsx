@@ -17,7 +17,7 @@ export default membersOnly(function Licences({ who, ...address }) {
         address={address}
         path={relatedPath(`org/${who.oid}`, licenceKinds)}
         context={clock}
-        split={(subjects, nowMs) => licenceSides(subjects, who.oid, nowMs)}
+        split={(subjects) => licenceSides(subjects, who.oid)}
         current={[say.onlyActive, ({ status }: LicenceRow) => status === "active"]}
       >
         {(side, table) => (

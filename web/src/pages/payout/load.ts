@@ -1,5 +1,6 @@
 import { requiredAmount, type Shape } from "circula";
 import { ledgerTime, relatedSince, subjectFields } from "../../ledger/queries.ts";
+import { dayMs } from "../../time.ts";
 
 export interface PayeeAccount {
   readonly payee: string;
@@ -25,7 +26,7 @@ export async function loadPayoutContext(
   ]);
   if (!organisation?.kinds.includes("exchange")) return "no exchange";
   const key = `${payee}@${exchange}/${encodeURIComponent(currency)}`;
-  const sinceMs = nowMs - 86_400_000;
+  const sinceMs = nowMs - dayMs;
   const [available, registered, payouts] = await Promise.all([
     subjectFields<Shape<"AccountState">>(`account/avail/${key}`, signal),
     subjectFields<Shape<"PayoutAccountsState">>(`payout_accounts/${key}`, signal),

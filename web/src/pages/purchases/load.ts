@@ -3,7 +3,7 @@ import { ask } from "../../api.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { licenceSides, type Pending, progressOf } from "../../deals/lists.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
-import type { AnyLicence } from "../../ledger/deal/licence_status.ts";
+import type { AnyLicence } from "../../ledger/deal/licence.ts";
 import { isSubscription } from "../../ledger/deal/subscription.ts";
 import { ifReadable, subjectFields, subjectsWithIds } from "../../ledger/queries.ts";
 import { subjectKey } from "../../ledger/subject_address.ts";
@@ -28,7 +28,7 @@ export async function withContracts(
 }
 
 export function purchasesOf(subjects: readonly PurchaseSubject[], pending: Pending) {
-  return licenceSides(subjects, pending.oid, pending.nowMs).held.map((licence, at) => {
+  return licenceSides(subjects, pending.oid).held.map((licence, at) => {
     const id = licence.contract || licence.id;
     const contract = subjects[at]?.contract;
     return {

@@ -96,15 +96,7 @@ function Findings({ of: { details, observed, guarantees, names } }: { of: AuditR
     countColumn(say.block, ({ height }) => height),
   ];
   const table = (caption: string, rows: readonly AuditFinding[], file: string) =>
-    rows.length > 0 && (
-      <Table
-        caption={caption}
-        columns={columns}
-        rows={rows}
-        file={file}
-        pageSize={5}
-      />
-    );
+    rows.length > 0 && <Table caption={caption} columns={columns} rows={rows} file={file} pageSize={5} />;
   return (
     <>
       {table(say.findings, details, "audit-findings")}

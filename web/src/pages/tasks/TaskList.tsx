@@ -10,8 +10,9 @@ import { actionName, taskColumns, tasksCsv } from "../../tasks/columns.tsx";
 import { addressOf, batchAddress, canBatch, itemKey, maxBatch, type Task } from "../../tasks/task.ts";
 import type { ToDoQueue } from "../../tasks/to_do.tsx";
 import { words } from "../../tasks/words.ts";
+import { dayMs } from "../../time.ts";
 
-const weekMs = 7 * 86_400_000;
+const weekMs = 7 * dayMs;
 
 export function TaskList({ queue: { tasks, toDo, nowMs }, filter }: { queue: ToDoQueue; filter: string }) {
   const say = words();

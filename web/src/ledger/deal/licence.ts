@@ -1,0 +1,3 @@
+import type { Shape } from "circula";
+
+export type AnyLicence = Shape<"LicenceState"> & Shape<"GrantState">;
