@@ -77,8 +77,9 @@ TEST_F(LyingNode, history_includes_the_day_of_through_and_names_it_in_place_of_t
   EXPECT_NE(history("--to").err.find("--through"), std::string::npos);
 }
 
-TEST_F(LyingNode, reports_advise_an_upgrade_when_the_node_lacks_their_routes) {
+TEST_F(LyingNode, reports_advise_an_upgrade_of_an_old_node) {
   alter_ = [](const std::string& path, Response& response) {
+    if (path == "/v1/status") response = Response::json(200, R"({"version":"0.4.0"})");
     if (path.starts_with("/v1/reports/"))
       response = Response::problem(error(Code::E_NO_ROUTE, "there is no such path"), {});
   };

@@ -163,7 +163,8 @@ TEST(SpellingsOfCommands, offer_the_preferred_one_and_use_it_in_examples) {
       SCOPED_TRACE(fmt::format("{} {}", command.path, name));
       std::string preferred;
       if (name.ends_with("-minor")) preferred = name.substr(0, name.rfind('-'));
-      EXPECT_FALSE(std::regex_match(name, end_name) && std::regex_match(value, time_value));
+      EXPECT_TRUE(name.starts_with("--through") || !std::regex_match(name, end_name) ||
+                  !std::regex_match(value, time_value));
       EXPECT_TRUE(!std::regex_match(name, money_name) || value == "AMOUNT" || value == "PRICE");
       if (preferred.empty()) continue;
       EXPECT_TRUE(offers(preferred));

@@ -169,6 +169,7 @@ describe("a session", () => {
     expires_ms: "1682899199007",
     origin,
     chain_id: toHex(chain),
+    version: "0.6.0",
   });
 
   const opens = (token: string) => [
