@@ -39,9 +39,9 @@ export async function presetConnection(
   url: string,
   portals?: string[],
 ): Promise<void> {
-  const status = await fetch(`${url}/v1/status`, { headers: { Connection: "close" } });
+  const status = async () => (await fetch(`${url}/v1/status`, { headers: { Connection: "close" } })).json();
   const policy = readFileSync(policyFile, "utf8");
-  const entered = JSON.stringify({ url, policy, portals: portals ?? (await status.json()).portals });
+  const entered = JSON.stringify({ url, policy, portals: portals ?? (await status()).portals });
   // All local files share one storage. An init script would be too early: Chromium then sometimes shows an empty one.
   await page.goto(pathToFileURL(policyFile).href);
   await page.evaluate((text) => localStorage.setItem("circula-connection", text), entered);

@@ -1,4 +1,5 @@
 // A company joins, buys and downloads on a phone. Its browser restarts before each mailed link.
+import { setTimeout } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { recoverySeed } from "../../../src/identity/site/recovery_code.ts";
@@ -95,12 +96,11 @@ export default function tests(scheme: string, locale: string): void {
   test("the search for secrets knows all four keys, and reads requests, stores and profiles", async () => {
     expect(seeds.size).toBe(4);
     const places = () => placesWith([Buffer.from(customer.oid), Buffer.from("circula-device")]).join("\n");
-    // Chromium limits how often it writes local storage to disk.
-    await expect
-      .poll(places, { timeout: 110_000, interval: 5000 })
-      .toMatch(/^profiles\/phone\/.*Local Storage/m);
+    // Chromium limits how often it writes local storage to disk. A poll would give up on the idle browser.
+    const profile = /^profiles\/phone\/.*Local Storage/m;
+    for (const end = Date.now() + 110_000; Date.now() < end && !profile.test(places()); ) await setTimeout(5000);
     const found = places();
-    for (const place of [/^requests/, /^portal\//m, /^homes\/host\//m, /^log\//m])
+    for (const place of [profile, /^requests/, /^portal\//m, /^homes\/host\//m, /^log\//m])
       expect(found).toMatch(place);
   });
 }
