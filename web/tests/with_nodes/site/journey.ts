@@ -95,7 +95,11 @@ export default function tests(scheme: string, locale: string): void {
 
   test("the search for secrets knows all four keys, and reads requests, stores and profiles", async () => {
     expect(seeds.size).toBe(4);
-    const places = () => placesWith([Buffer.from(customer.oid), Buffer.from("circula-device")]).join("\n");
+    // A restart compresses the earlier entries of local storage.
+    const page = await startDevice("phone", { locale });
+    await page.goto(site.url);
+    await page.evaluate((oid) => localStorage.setItem("probe", oid), customer.oid);
+    const places = () => placesWith([Buffer.from(customer.oid)]).join("\n");
     // Chromium limits how often it writes local storage to disk. A poll would give up on the idle browser.
     const profile = /^profiles\/phone\/.*Local Storage/m;
     for (const end = Date.now() + 110_000; Date.now() < end && !profile.test(places()); ) await setTimeout(5000);
