@@ -21,7 +21,8 @@ Result<boost::json::value> fetch_changes(NodeClient& client, const std::string& 
   auto response =
       boost::json::parse(text, failed, boost::json::make_shared_resource<boost::json::monotonic_resource>());
   const boost::json::value* changes = object_in(response).if_contains("changes");
-  if (failed || changes == nullptr || !changes->is_array()) return malformed_feed_page();
+  if (failed || changes == nullptr || !changes->is_array() || !object_in(response).contains("reader"))
+    return malformed_feed_page();
   return response;
 }
 

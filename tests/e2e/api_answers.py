@@ -165,6 +165,8 @@ def read_log(caller):
     caller.call("submitEnvelope", body=json.dumps({"envelope": envelope}), media_type="application/json")
     caller.call("getRecordStatus", id=last["envelope"])
     caller.call("getRecordStatus", id="0" * 64)
+    for parts in "times", "effects", "records":
+        caller.call("getReceipts", f"?entries={last['index']}&with={parts}&height=1")
     for height in 0, 1, "latest", 99_999:
         caller.call("getBlock", height=height)
     for operation in "getStoredBlock", "getChainBlock":

@@ -207,7 +207,7 @@ class Nodes(MockedTest):
         self.connector.configure(self.only_mock, api_setting(offer.product))
         for name, value in (
             ("files", {"allowed": True, "end_s": str(-(2**63)), "milestones": [1]}),
-            ("files", {"allowed": True, "end_s": str(2**63 - 1), "milestones": [0, -1, 2**31, "1", None]}),
+            ("files", {"allowed": True, "end_s": str(2**63 - 1), "milestones": [0, -1, 2**31, "one", None]}),
             ("files", {"allowed": False, "code": "E_OK", "detail": "\r\nSet-Cookie: a"}),
             ("files", None),
             ("title", "../../connector.toml"),

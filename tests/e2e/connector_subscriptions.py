@@ -125,7 +125,7 @@ class Periods(SubscriptionTest):
     def subscribe(self, *funded: int) -> tuple[str, Reader]:
         """A snapshot and 3 periods. Returns once the snapshot, if funded, is served."""
         due_days = [3] + [period * PERIOD_DAYS + CURE_DAYS for period in (1, 2, 3)]
-        terms = [f"--milestone=100.00@{self.start + timedelta(day):%F}" for day in due_days]
+        terms = [f"--instalment=100.00@{self.start + timedelta(day - 1):%F}" for day in due_days]
         contract = self.seller.contract(self.offer, *terms, "--cure-days", CURE_DAYS, funded=False, quantity=4)
         for milestone in funded:
             self.seller.fund(contract, milestone)

@@ -23,7 +23,7 @@ FORGERIES = [
     (lambda page: page["changes"][0].update(index="0"), 7, "malformed page"),
     (lambda page: page.update(chain_id="0" * 64), 4, "this feed follows chain"),
     (lambda page: page.update(scope="own"), 4, "restore that access"),
-    (lambda page: page.pop("reader"), 6, "lost the session"),
+    (lambda page: page.pop("reader"), 7, "malformed page"),
     (lambda page: page.update(log_size="1"), 6, "only 1 final entries"),
 ]
 

@@ -5,7 +5,7 @@ A line such as `ASSET=as-…` takes the last such id that was printed. Each line
 output of the commands before it, with … for any text. Blocks that call scripts/ build the project, and are skipped.
 
 A translation that is not in PAGES must have the commands of its source, and is not run again. To check its sample
-output as well, name it as an argument. With --released, it runs the newest release's README and English pages instead.
+output as well, name it as an argument. With --released, it runs the newest release's English pages instead.
 """
 import os
 import re
@@ -131,7 +131,7 @@ def released_page(page):
 
 if __name__ == "__main__":
     is_released = sys.argv[1:] == ["--released"]
-    released_pages = ["README.md", *(page for page in PAGES if "zh" not in page)]
+    released_pages = [page for page in PAGES if "zh" not in page]
     for name in released_pages if is_released else sys.argv[1:] or PAGES:
         if not sys.argv[1:]:
             check_translation(name)

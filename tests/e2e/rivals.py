@@ -189,6 +189,10 @@ class Story:
         """Outside the directory of members and keys, in which both twins appear equally often."""
         if self.buyer.decode() in target or re.match(r"/v1/\w+/key/", target):
             return False
+        if entry := re.fullmatch(r"/v1/receipts\?entries=(\d+)", target):
+            effects = self.market.client("auditor").json(f"/v1/entries/{entry[1]}/effects")["effects"]
+            if effects and all(effect["subject"].startswith(("org/", "key/")) for effect in effects):
+                return False
         if target.endswith("/effects"):
             return any(
                 self.buyer.decode() in json.dumps(effect) and not effect["subject"].startswith(("org/", "key/"))

@@ -45,7 +45,7 @@ describe.skipIf(!program)("attestations (needs CIRCULA_BIN)", { timeout: slowMac
     await eventually(() => title("provider")).toContain("3,000,000.00");
     const text = title("buyer");
     expect(text).toMatch(
-      /claimed by the applicant: "ISO\/IEC 25012"\nAttested standards.*\n {2}"GB\/T 36344-2018"\n/,
+      /claimed by the applicant: "ISO\/IEC 25012"\n +Attested standards.*\n +"GB\/T 36344-2018"\n/,
     );
     expect(text).toContain("accuracy 97.5%");
     expect(text).not.toContain("Valuation");

@@ -275,20 +275,6 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     expect(readFileSync(join(market.directory, contract.slice(0, 9), "only.csv"), "utf8")).toBe("north,1\n");
   });
 
-  test("after a new product version, the seller must choose whom a revision reaches", async () => {
-    call(
-      "provider",
-      `submit product version ${product} --title Trips --kind dataset --input ${asset} --process only.csv`,
-    );
-    market.write("only.csv", "north,2\n");
-    await drop(seller, join(market.directory, "only.csv"));
-    await press(seller, "发布修订版");
-    await shows(seller, "版本 2 无法送达全部已付款的买方");
-    await inspect(seller, "versions");
-    await press(seller, "发布到版本 1");
-    await showsAfterRefresh("修订版 4 的文件");
-  });
-
   test("the product's page asks for a new mandate after a revocation", async () => {
     const session = await openSession(
       { url: market.url },
@@ -301,5 +287,19 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     await press(seller, "授权交付");
     await confirm(seller);
     await shows(seller, "签署授权委托后即开始交付");
+  });
+
+  test("after a new product version, the seller must choose whom a revision reaches", async () => {
+    call(
+      "provider",
+      `submit product version ${product} --title Trips --kind dataset --input ${asset} --process only.csv`,
+    );
+    market.write("only.csv", "north,2\n");
+    await drop(seller, join(market.directory, "only.csv"));
+    await press(seller, "发布修订版");
+    await shows(seller, "版本 2 无法送达全部已付款的买方");
+    await inspect(seller, "versions");
+    await press(seller, "发布到版本 1");
+    await showsAfterRefresh("修订版 4 的文件");
   });
 });

@@ -76,6 +76,7 @@ describe.skipIf(!operator)("a new exchange (needs tests/deployment)", { timeout:
     const [seller] = await admit(staff, "seller", /出售自有数据/);
     await seller.waitForURL(/payout-account/);
     await openPage(seller, "#/sell");
+    await seller.getByLabel("数据不含个人信息").check();
     await field(seller, "上传文件").setInputFiles(textFile(`${product}.csv`, data));
     await shows(seller, "数据已上传");
     await field(seller, "说明").first().fill("各泊位的日利用率");

@@ -293,7 +293,11 @@ describeChain(
       await selector.selectOption(`${market.oid("exchange-a")}-CNY`);
       await bureau.waitFor({ state: "detached" });
 
-      await review(bank);
+      // Another account starts an empty form.
+      await enterDeposits(bank, [
+        { oid, amount: "300", reference: "D-2" },
+        { oid, amount: "250.50", reference: "d-1 " },
+      ]);
       await bank.getByText("Bank reference, as you entered it: D-2").waitFor();
       await bank.locator(".facts", { hasText: /Total550\.50\sCNY/ }).waitFor();
       expect(await selector.count()).toBe(0);

@@ -136,6 +136,7 @@ describe.skipIf(!program || !chromiumPath)(
       await go(`#/case/${product}`);
       await expectRows(page, "Regulatory orders", [
         /^Traffic .* In force/,
+        /^Roads With derived products .* Lifted/,
         /^Roads With derived products .* In force/,
       ]);
       expect(await page.locator(".key-value:visible").last().innerText()).toBe("2");

@@ -67,6 +67,7 @@ export default function tests(): void {
     await openPage(seller, "#/");
     const effort = await measureFromNow(seller);
     await seller.locator("main a[href='#/sell']").first().click();
+    await seller.getByLabel("数据不含个人信息").check();
     await field(seller, "上传文件").setInputFiles(textFile(`${product}.csv`, data));
     await shows(seller, "数据已上传");
     await field(seller, "说明").first().fill("各泊位的日利用率");
