@@ -60,8 +60,11 @@ constexpr Option kPruneOptions[] = {
 };
 constexpr Option kBackupOptions[] = {
     {"DIR", "", "New directory, or an earlier backup to update", Take::kValue, true}, kConfigOption};
-constexpr Option kRestoreOptions[] = {{"DIR", "", "Directory of the backup", Take::kValue, true},
-                                      kConfigOption};
+constexpr Option kRestoreOptions[] = {
+    {"DIR", "", "Directory of the backup", Take::kValue, true},
+    {"--closures", "PATH",
+     "Repeat later revocations, withdrawals and prunings from the former store, or its closures.log"},
+    kConfigOption};
 
 const Command kConnectorCommands[] = {
     {"connector run", "Deliver files and authorise API calls, in the foreground", kServeOptions,

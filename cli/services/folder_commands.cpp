@@ -13,6 +13,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "services/connector/affected.h"
+#include "services/connector/closures.h"
 #include "services/connector/evidence.h"
 #include "services/connector/mandates.h"
 #include "services/folders/backup.h"
@@ -163,7 +164,9 @@ Result<folders::Pruned> prune_in_store(Shell& shell, Names& names, const Install
   CIRCULA_TRY(const auto deprived,
               check_pruning(names.client(), stores.of(seller), seller, id, before, now_s));
   CIRCULA_TRY(confirm_pruning(shell, before, deprived));
-  return stores.of(seller).prune(id, before);
+  CIRCULA_TRY(const auto pruned, stores.of(seller).prune(id, before));
+  CIRCULA_TRY(Closures(installed.config.store).add_pruning(seller, id, before));
+  return pruned;
 }
 
 }  // namespace
@@ -227,18 +230,36 @@ Result<int> copy_connector_store(Shell& shell, const Arguments& arguments, bool 
   CIRCULA_TRY(const auto home, shell.home());
   CIRCULA_TRY(const auto config, read_config(home, arguments.text("config")));
   const std::string backup = arguments.text("DIR"), &to = is_restore ? config.store : backup;
-  CIRCULA_TRY(const auto copied, is_restore ? folders::restore(backup, config.store)
+  std::optional<std::string> closures;
+  if (is_restore && arguments.has("closures")) {
+    CIRCULA_TRY(closures, Closures::read(arguments.text("closures")));
+  }
+  Closures::Repeated repeated;
+  const auto close_again = [&]() -> Result<void> {
+    if (!closures) return {};
+    CIRCULA_TRY(repeated, Closures(config.store).repeat(*closures));
+    return {};
+  };
+  CIRCULA_TRY(const auto copied, is_restore ? folders::restore(backup, config.store, close_again)
                                             : folders::back_up(config.store, config.bucket, backup));
   Terminal& terminal = shell.terminal();
-  shell.answer("connector_copy",
-               {{"directory", to},
-                {"files", copied.files},
-                {"size_bytes", std::to_string(copied.size_bytes)},
-                {"damaged", boost::json::value_from(copied.damaged)}},
+  boost::json::object answer{{"directory", to},
+                             {"files", copied.files},
+                             {"size_bytes", std::to_string(copied.size_bytes)},
+                             {"damaged", boost::json::value_from(copied.damaged)}};
+  if (is_restore)
+    answer.insert({{"closures", repeated.closures}, {"may_have_reopened", !repeated.is_complete}});
+  shell.answer("connector_copy", answer,
                tr("{} Copied the connector's store to {}\n  New files: {}; bytes: {}\n",
                   copied.damaged.empty() ? terminal.good() : terminal.attention(), to, copied.files,
                   copied.size_bytes));
   if (boost::json::object unused; is_restore && !shell.json()) {
+    if (closures) terminal.note(tr("Repeated revocations, withdrawals and prunings: {}", repeated.closures));
+    if (!repeated.is_complete)
+      terminal.complain(
+          tr("warning: API keys and links that were revoked after this backup may work again, and withdrawn "
+             "or pruned files may be back. Restore with a complete list in --closures, or ask buyers and "
+             "sellers to repeat these steps\n"));
     CIRCULA_TRY(const auto restored, list_folders(config, "", unused));
     if (!restored.empty())
       terminal.complain(
@@ -246,7 +267,9 @@ Result<int> copy_connector_store(Shell& shell, const Arguments& arguments, bool 
                         "see docs/reference/folders.md.\n"));
   }
   for (const std::string& path : copied.damaged)
-    terminal.complain(tr("warning: {} is damaged, and was not copied; publish its file again\n", path));
+    terminal.complain(
+        tr("warning: {} is missing or damaged; publish its file or folder again, or take it from a backup\n",
+           path));
   return copied.damaged.empty() ? 0 : exit_code(Code::E_DIGEST);
 }
 
@@ -254,7 +277,7 @@ Result<std::string> list_folders(const Config& config, const std::string& prefix
                                  boost::json::object& answer) {
   folders::FolderStores stores(config.store, {});
   CIRCULA_TRY(const auto sellers, stores.sellers());
-  boost::json::array views, quotas;
+  boost::json::array views, quotas, damaged;
   std::string text;
   for (const std::string& seller : sellers) {
     folders::FolderStore& store = stores.of(seller);
@@ -268,14 +291,20 @@ Result<std::string> list_folders(const Config& config, const std::string& prefix
     CIRCULA_TRY(const auto ids, store.ids());
     for (const folders::FolderId& id : ids) {
       if (!id.id.starts_with(prefix)) continue;
-      CIRCULA_TRY(const auto folder, store.folder(id));
-      const folders::Statement& newest = folder->chain.all().back();
+      const auto folder = store.folder(id);
+      if (!folder) {
+        damaged.emplace_back(id.id);
+        text += tr("  Folder for {}: {}\n", folder_text(id), translated(folder.error().detail));
+        continue;
+      }
+      const folders::Statement& newest = (*folder)->chain.all().back();
       views.emplace_back(revision_view(newest)).get_object()["seller"] = seller;
       text += tr("  Folder for {}: revision {}, published {}. Files: {}; bytes: {}\n", folder_text(id),
                  newest.n, date_text(ledger::format_time(newest.time_s)), newest.files, newest.size_bytes);
     }
   }
   answer["folders"] = std::move(views);
+  if (!damaged.empty()) answer["damaged"] = std::move(damaged);
   if (config.hosting.is_enabled) answer["sellers"] = std::move(quotas);
   return text;
 }

@@ -52,6 +52,11 @@ void add_revisions(const folders::Folder& folder, Publications& publications) {
   }
 }
 
+ProblemKind problem_kind(const Error& failure) {
+  if (failure.code == Code::E_DIGEST || failure.code == Code::E_FILE) return ProblemKind::kDamagedStore;
+  return failure.field == "bucket" ? ProblemKind::kBucket : ProblemKind::kUnproven;
+}
+
 Problem missing_data(const Deal& deal, UserMessage detail) {
   return {ProblemKind::kNoFile, deal.id, error(Code::E_NOT_FOUND, std::move(detail))};
 }
@@ -192,6 +197,7 @@ void Courier::deliver(const std::vector<Job>& jobs, Seconds now_s) {
     deals_ = std::move(round.deals);
   }
   report_unserved();
+  if (site_.config.hosting.is_enabled) site_.missing.check(site_, delivery_uplink_.client, now_s);
   is_delivering_ = false;
 }
 
@@ -215,9 +221,7 @@ Result<void> Courier::record_deliveries(const std::vector<Job>& jobs, Round& rou
     for (std::size_t at = 0; at < batch.size(); ++at) {
       const auto planned = plan(batch[at], answer.entitlements()[at], round);
       if (planned) continue;
-      const bool is_local = planned.error().code == Code::E_DIGEST || planned.error().code == Code::E_FILE;
-      round.problems.push_back({is_local ? ProblemKind::kDamagedStore : ProblemKind::kUnproven,
-                                batch[at].contract, planned.error()});
+      round.problems.push_back({problem_kind(planned.error()), batch[at].contract, planned.error()});
     }
   }
   if (round.deliveries.empty() || !may_deliver_()) return {};
@@ -386,7 +390,7 @@ Result<Courier::Consignment> Courier::consign_revision(const Deal& deal, const f
   folders::FolderStore& store = site_.folders.of(deal.provider);
   const folders::Statement& statement = *folder.chain.at(revision);
   if (!round.complete_revisions.contains(statement.digest)) {
-    CIRCULA_TRY(store.check_complete(statement));
+    CIRCULA_TRY(store.check_complete(statement, true));
     round.complete_revisions.insert(statement.digest);
   }
   Consignment consignment{proto::DeliveryComplete(), store.statement_path(folder.id, revision)};

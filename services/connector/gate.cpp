@@ -75,6 +75,8 @@ Result<Token> Gate::verified(std::string_view text) {
 }
 
 Result<void> Gate::check_unrevoked(const Token& token) const {
+  if (site_.damaged_deals.contains(token.subject))
+    return error(Code::E_UNAVAILABLE, "the connector's list of this deal's revoked keys is damaged");
   if (site_.named_keys.is_revoked(token)) return error(Code::E_SESSION, "the recipient has revoked this key");
   const auto revoked = revocations_.find(token.subject);
   if (revoked == revocations_.end() || token.issued_s >= revoked->second) return {};

@@ -309,6 +309,7 @@ Result<boost::json::object> Hosting::prune(const Call& call) {
   boost::json::object answer{{"deprived", boost::json::value_from(deprived)}};
   if (call.request.query_value("dry_run").value_or("0") != "0") return answer;
   CIRCULA_TRY(const auto pruned, store.prune(id, before));
+  CIRCULA_TRY(Closures(site_.config.store).add_pruning(seller, id, before));
   CIRCULA_TRY(uploads_of(seller).sweep(wall_seconds()));
   CIRCULA_TRY(measure(seller));
   answer.insert({{"revisions", pruned.revisions}, {"size_bytes", pruned.size_bytes}});

@@ -7,11 +7,12 @@ namespace circula::cli::connector {
 
 Result<Mandates> delivery_mandates(NodeClient& client, const std::string& seller, const std::string& agent) {
   CIRCULA_TRY(auto listed, list_subjects<ledger::proto::MandateState>(
-                               client, "/v1/related?kind=mandate&open=1&limit=1000&to=org/" + seller));
+                               client, "/v1/related?kind=mandate&open=1&limit=1000&to=org/" +
+                                           (seller.empty() ? agent : seller)));
   Mandates mandates;
   for (auto& [id, mandate, view] : listed) {
     const ledger::proto::MandateTerms& terms = mandate.terms();
-    if (terms.principal() == seller && (agent.empty() || terms.agent() == agent) &&
+    if ((seller.empty() || terms.principal() == seller) && (agent.empty() || terms.agent() == agent) &&
         std::ranges::count(terms.record_types(), ledger::proto::MANDATE_TYPE_DELIVERY) != 0)
       mandates.emplace(id, std::move(mandate));
   }

@@ -8,7 +8,7 @@ namespace circula::cli::connector {
 
 using Mandates = std::map<std::string, ledger::proto::MandateState>;  // by id
 
-// Without `agent`, those of every agent.
+// One of `seller` and `agent` can be empty, to match all.
 [[nodiscard]] Result<Mandates> delivery_mandates(NodeClient& client, const std::string& seller,
                                                  const std::string& agent = {});
 // The id of one that covers the contract. E_DELEGATION.

@@ -7,7 +7,6 @@
 #include "crypto/try.h"
 #include "ledger/values/text.h"
 #include "services/connector/deal.h"
-#include "services/connector/store.h"
 
 namespace circula::cli::connector {
 namespace {
@@ -22,6 +21,11 @@ bool has_id_and_name(const Token& token) {
 
 }  // namespace
 
+NamedKeys::Key NamedKeys::Key::from(const boost::json::object& view) {
+  return {text_at(view, "id"), text_at(view, "name"), signed_at(view, "issued_s"),
+          signed_at(view, "expires_s"), flag_at(view, "revoked")};
+}
+
 boost::json::object NamedKeys::Key::json() const {
   boost::json::object view{{"id", id},
                            {"name", name},
@@ -31,7 +35,7 @@ boost::json::object NamedKeys::Key::json() const {
   return view;
 }
 
-Result<void> NamedKeys::load() {
+Result<void> NamedKeys::load(DamagedDeals& damaged) {
   std::vector<std::string> deals;
   if (ledger::system_disk().list(directory_, deals) != 0 && errno != ENOENT)
     return ledger::disk_error("cannot list {}", directory_);
@@ -39,15 +43,12 @@ Result<void> NamedKeys::load() {
   for (const std::string& deal : deals) {
     if (!deal_key(deal)) continue;  // an interrupted write
     const auto list = read_own_json(directory_ + "/" + deal);
-    if (!list || !list->contains("keys"))
-      return error(Code::E_FILE,
-                   UserMessage("{}/{} is damaged; restore it, because revoked tokens would work without it",
-                               directory_, deal));
-    for (const boost::json::value& item : array_at(*list, "keys")) {
-      const boost::json::object& key = object_in(item);
-      keys_[deal].push_back({text_at(key, "id"), text_at(key, "name"), signed_at(key, "issued_s"),
-                             signed_at(key, "expires_s"), flag_at(key, "revoked")});
+    if (!list || !list->contains("keys")) {
+      damaged.emplace(deal, damaged_revocations(directory_ + "/" + deal));
+      continue;
     }
+    for (const boost::json::value& item : array_at(*list, "keys"))
+      keys_[deal].push_back(Key::from(object_in(item)));
   }
   return {};
 }
@@ -101,6 +102,15 @@ Result<void> NamedKeys::revoke(const std::string& deal, const std::string& id, S
   const auto key = std::ranges::find(keys, id, &Key::id);
   if (key == keys.end()) return error(Code::E_NOT_FOUND, "the deal has no such key; it may have expired");
   key->is_revoked = true;
+  CIRCULA_TRY(save(deal, keys));
+  return closures_.add_key(deal, key->json());
+}
+
+Result<void> NamedKeys::revoke_again(const std::string& deal, const boost::json::object& key) {
+  std::vector<Key> keys = current(deal, 0);
+  const Key revoked = Key::from(key);
+  std::erase_if(keys, [&](const Key& one) { return one.id == revoked.id; });
+  keys.push_back(revoked);
   return save(deal, std::move(keys));
 }
 

@@ -9,16 +9,18 @@
 #include <vector>
 
 #include "node/runtime/mutex.h"
+#include "services/connector/closures.h"
+#include "services/connector/store.h"
 #include "services/connector/token.h"
 
 namespace circula::cli::connector {
 
 class NamedKeys {
  public:
-  explicit NamedKeys(const std::string& store) : directory_(store + "/api-keys") {}
+  explicit NamedKeys(const std::string& store) : directory_(store + "/api-keys"), closures_(store) {}
 
-  // E_FILE if a list is damaged, because revoked keys would work without it.
-  [[nodiscard]] Result<void> load();
+  // Adds the deals whose lists are damaged to `damaged`.
+  [[nodiscard]] Result<void> load(DamagedDeals& damaged);
   [[nodiscard]] bool is_revoked(const Token& token) const;
 
   // These omit the keys that have expired, or were issued before the deal's revocation at `before_s`.
@@ -27,6 +29,8 @@ class NamedKeys {
   [[nodiscard]] Result<void> add(const Token& token, Seconds before_s);
   // E_NOT_FOUND.
   [[nodiscard]] Result<void> revoke(const std::string& deal, const std::string& id, Seconds before_s);
+  // `key` is from the list of closures. A restored store may not have known it.
+  [[nodiscard]] Result<void> revoke_again(const std::string& deal, const boost::json::object& key);
 
  private:
   struct Key {
@@ -34,6 +38,7 @@ class NamedKeys {
     Seconds issued_s = 0, expires_s = 0;
     bool is_revoked = false;
 
+    [[nodiscard]] static Key from(const boost::json::object& view);
     [[nodiscard]] boost::json::object json() const;
   };
 
@@ -41,6 +46,7 @@ class NamedKeys {
   [[nodiscard]] Result<void> save(const std::string& deal, std::vector<Key> keys);
 
   const std::string directory_;
+  const Closures closures_;
   mutable node::Mutex mutex_;
   std::map<std::string, std::vector<Key>> keys_ CIRCULA_GUARDED_BY(mutex_);
 };

@@ -15,6 +15,7 @@ constexpr const char* kProbeToken = "probe";
 
 struct ProbeReply {
   bool has_server = false;  // which has sent any bytes
+  bool is_refused = false;  // with 401 or 403
   std::string chain, body;
   std::string outcome;  // the HTTP status, or libcurl's error
 };
@@ -55,6 +56,7 @@ ProbeReply send_probe(const std::string& origin) {
   const CURLcode code = curl_easy_perform(curl);
   long status = 0;
   curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
+  reply.is_refused = status == 401 || status == 403;
   reply.outcome = status != 0 ? "HTTP " + std::to_string(status) : curl_easy_strerror(code);
   reply.chain = node::presented_chain(curl);
   return reply;
@@ -111,10 +113,15 @@ std::optional<Problem> Probe::find_problem() const {
   // One lost connection must not let a delivery pass.
   if (!reply.has_server && !is_stopping_) reply = send_probe(origin);
   if (auto problem = certificate_problem(host_.check_certificate_period())) return problem;
-  if (!reply.has_server) {
+  const service::Certificate presented(reply.chain, origin);
+  // A proxy that admits only the buyers' addresses.
+  const bool is_shut_out =
+      reply.is_refused && !reply.chain.empty() && presented.check_period() && presented.check_name();
+  if (!reply.has_server || is_shut_out) {
     // Its name matters only here: a reachable proxy may present another certificate.
     const auto own = host_.certificate();
-    if (auto problem = own ? certificate_problem(own->check_name()) : std::nullopt) return problem;
+    if (auto problem = own && !is_shut_out ? certificate_problem(own->check_name()) : std::nullopt)
+      return problem;
     return Problem{ProblemKind::kUnreachable, "",
                    error(Code::E_CONNECT,
                          UserMessage("the connector cannot reach its address {} ({}), but still records "
@@ -127,7 +134,6 @@ std::optional<Problem> Probe::find_problem() const {
         error(Code::E_CONFIG, UserMessage("another server responds at {} ({}), so no delivery is "
                                           "recorded; correct http.origin, the DNS record or the proxy",
                                           origin, reply.outcome))};
-  const service::Certificate presented(reply.chain, origin);
   if (auto problem = certificate_problem(presented.check_period())) return problem;
   return certificate_problem(presented.check_name());
 }

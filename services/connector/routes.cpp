@@ -77,6 +77,8 @@ std::vector<node::Route> Routes::table() {
        admitting("keys", Scope::kKeys, &Routes::manage_keys)},
       {Method::get, "/v1/updates/{seller}/{product}/{version}", Visibility::public_,
        "Report when a product's folder last changed", visiting(&Routes::last_update)},
+      {Method::get, "/v1/missing", Visibility::public_, "List the hosted listings whose files are missing",
+       visiting(&Routes::list_missing)},
       {Method::get, "/v1/served/{seller}/{contract}/{product}/{digest}", Visibility::public_,
        "Confirm that a delivered file can still be downloaded", visiting(&Routes::confirm_served)},
       {Method::get,
@@ -252,6 +254,14 @@ Result<Response> Routes::confirm_served(const Request& request) {
       check_served(site_, seller, contract, product, *digest))
     return Response::text(204, "");
   return error(Code::E_NOT_FOUND, "the file is not published");
+}
+
+Result<Response> Routes::list_missing(const Request& /*request*/) {
+  boost::json::array listings;
+  for (const MissingStock::Item& item : site_.missing.all(site_))
+    listings.push_back(
+        boost::json::object{{"listing", item.listing}, {"product", item.product}, {"seller", item.seller}});
+  return json_response({{"listings", std::move(listings)}});
 }
 
 Result<Response> Routes::last_update(const Request& request) {

@@ -14,6 +14,7 @@
 #include "services/common/host.h"
 #include "services/common/interrupts.h"
 #include "services/connector/address.h"
+#include "services/connector/closures.h"
 #include "services/connector/courier.h"
 #include "services/connector/hosting.h"
 #include "services/connector/probe.h"
@@ -98,8 +99,10 @@ class Service {
     Result<void> done;
     for (const std::string& seller : sellers ? *sellers : std::vector<std::string>()) {
       const std::uint64_t until_ms = node::mono_ms() + kOffloadTurnMs;
-      const auto moved = site_.folders.of(seller).contents().offload(
-          [&] { return interrupted() || node::mono_ms() > until_ms; });
+      const auto must_pause = [&] { return interrupted() || node::mono_ms() > until_ms; };
+      folders::Contents& contents = site_.folders.of(seller).contents();
+      auto moved = contents.offload(must_pause);
+      if (moved) moved = contents.survey_losses(must_pause);
       if (!moved) done = moved;
     }
     site_.problems.report("offload", ProblemKind::kBucket, "", done);
@@ -184,8 +187,11 @@ Result<void> serve(Config config, const service::Launch& launch) {
   CIRCULA_TRY([[maybe_unused]] const auto lock,
               ledger::DirectoryLock::take(ledger::system_disk(), site.config.store));
   CIRCULA_TRY(folders::check_restored(site.config.store));
-  CIRCULA_TRY(auto revocations, site.store.revocations());
-  CIRCULA_TRY(site.named_keys.load());
+  CIRCULA_TRY(auto revocations, site.store.revocations(site.damaged_deals));
+  CIRCULA_TRY(site.named_keys.load(site.damaged_deals));
+  for (const auto& [deal, cause] : site.damaged_deals)
+    site.problems.report("revocations/" + deal, {{ProblemKind::kDamagedStore, deal, cause}});
+  CIRCULA_TRY(Closures(site.config.store).begin());
   service::Host host(site.config);
   Service running(site, host, std::move(revocations));
   CIRCULA_TRY(running.start());

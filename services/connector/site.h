@@ -9,6 +9,7 @@
 #include "services/connector/config.h"
 #include "services/connector/named_keys.h"
 #include "services/connector/problems.h"
+#include "services/connector/stock.h"
 #include "services/connector/store.h"
 #include "services/connector/subscription.h"
 
@@ -29,6 +30,8 @@ struct Site {
   folders::FolderStores folders{config.store, config.bucket};
   Subscriptions subscriptions = {};
   Problems problems = {};
+  DamagedDeals damaged_deals = {};  // constant once the service runs
+  MissingStock missing = {};
 
   [[nodiscard]] const std::string& oid() const { return home.settings.oid; }
   [[nodiscard]] bool serves(const std::string& provider) const {

@@ -8,6 +8,7 @@
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "services/connector/closures.h"
 
 namespace circula::cli::connector {
 namespace {
@@ -47,6 +48,13 @@ std::optional<Publication> publication_in(const boost::json::object& json) {
 }
 
 }  // namespace
+
+Error damaged_revocations(const std::string& path) {
+  return error(
+      Code::E_FILE,
+      UserMessage("{} is damaged, so the deal's tokens are refused; restore it, and restart the connector",
+                  path));
+}
 
 std::string Store::list_path(const std::string& id) const {
   return directory_ + "/published/" + id + ".json";
@@ -103,12 +111,13 @@ Result<Publication> Store::publish(const std::string& path, const std::string& i
 }
 
 Result<void> Store::withdraw(const std::string& id, const crypto::Digest& sha256) {
-  return update(id, [&](Publications& all) -> Result<void> {
+  CIRCULA_TRY(update(id, [&](Publications& all) -> Result<void> {
     for (Publication& one : all) {
       if (one.sha256 == sha256) one.is_withdrawn = true;
     }
     return {};
-  });
+  }));
+  return Closures(directory_).add_withdrawal(id, sha256);
 }
 
 Result<bool> Store::serves(const std::string& deal, const std::string& title,
@@ -146,7 +155,7 @@ Result<Descriptor> Store::open(const Publication& publication) {
                                            files_.path_of(publication.sha256), publication.name));
 }
 
-Result<std::map<std::string, ledger::Seconds>> Store::revocations() const {
+Result<std::map<std::string, ledger::Seconds>> Store::revocations(DamagedDeals& damaged) const {
   const std::string directory = directory_ + "/revocations";
   CIRCULA_TRY(ledger::create_directory(system_disk(), directory));
   std::vector<std::string> names;
@@ -154,21 +163,20 @@ Result<std::map<std::string, ledger::Seconds>> Store::revocations() const {
   std::map<std::string, ledger::Seconds> all;
   for (const std::string& name : names) {
     if (!deal_key(name)) continue;  // an interrupted write
-    CIRCULA_TRY(const auto text, read_text(directory + "/" + name));
-    const auto before_s = ledger::parse_time(text);
-    if (!before_s)
-      return error(Code::E_FILE,
-                   UserMessage("{}/{} is damaged; restore it, because revoked tokens would work without it",
-                               directory, name));
-    all[name] = *before_s;
+    const auto text = read_text(directory + "/" + name);
+    if (const auto before_s = ledger::parse_time(text ? *text : ""))
+      all[name] = *before_s;
+    else
+      damaged.emplace(name, damaged_revocations(directory + "/" + name));
   }
   return all;
 }
 
 Result<void> Store::save_revocation(const std::string& id, ledger::Seconds before_s) {
   CIRCULA_TRY(deal_key(id));
-  return ledger::write_file_durably(system_disk(), directory_ + "/revocations/" + id,
-                                    crypto::as_bytes(ledger::format_time(before_s)));
+  CIRCULA_TRY(ledger::write_file_durably(system_disk(), directory_ + "/revocations/" + id,
+                                         crypto::as_bytes(ledger::format_time(before_s))));
+  return Closures(directory_).add_revocation(id, before_s);
 }
 
 // Opens the log for each line, so that it can be rotated without a signal.

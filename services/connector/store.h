@@ -4,6 +4,7 @@
 //                         where 0.4.0 does not find them
 //   revocations/ID        the time before which that deal's tokens are invalid
 //   api-keys/ID           that deal's named keys (named_keys.h)
+//   closures.log          what a restore must repeat (closures.h)
 //   transfers.log         one JSON line for each transfer
 //
 // Invariants: 1. paths consist of digests and parsed ids, never of a request's text; 2. a file is durable before a
@@ -20,6 +21,10 @@
 namespace circula::cli::connector {
 
 using service::check_file_name;
+
+// Deals whose tokens are all refused, because a damaged file may have revoked them.
+using DamagedDeals = std::map<std::string, Error>;
+[[nodiscard]] Error damaged_revocations(const std::string& path);
 
 struct Publication {
   std::string name;
@@ -65,7 +70,8 @@ class Store {
   // E_DIGEST if the file is missing or differs.
   [[nodiscard]] Result<ledger::Descriptor> open(const Publication& publication);
 
-  [[nodiscard]] Result<std::map<std::string, ledger::Seconds>> revocations() const;
+  // Adds the deals whose files are damaged to `damaged`.
+  [[nodiscard]] Result<std::map<std::string, ledger::Seconds>> revocations(DamagedDeals& damaged) const;
   [[nodiscard]] Result<void> save_revocation(const std::string& id, ledger::Seconds before_s);
   [[nodiscard]] Result<void> log_transfer(const boost::json::object& transfer);
 

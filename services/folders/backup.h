@@ -10,13 +10,14 @@ namespace circula::cli::folders {
 
 struct Copied {
   std::uint64_t files = 0, size_bytes = 0;  // of the data that the target lacked
-  std::set<std::string> damaged = {};       // paths that were not copied
+  std::set<std::string> damaged = {};       // paths in the source
 };
 
 [[nodiscard]] Result<Copied> back_up(const std::string& store, const BucketConfig& bucket,
                                      const std::string& backup);
-// The store must be empty, or left by an interrupted restore.
-[[nodiscard]] Result<Copied> restore(const std::string& backup, const std::string& store);
+// The store must be empty, or left by an interrupted restore. It becomes usable only after `finish`.
+[[nodiscard]] Result<Copied> restore(const std::string& backup, const std::string& store,
+                                     const std::function<Result<void>()>& finish);
 // E_FILE after an interrupted restore.
 [[nodiscard]] Result<void> check_restored(const std::string& store);
 

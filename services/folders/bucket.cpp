@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 #include <re2/re2.h>
 #include <boost/algorithm/string/trim.hpp>
+#include <thread>
 
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
@@ -20,6 +21,21 @@ constexpr std::uint64_t kBucketReadBytes = std::uint64_t{2} << 20;
 constexpr long kStalledSeconds = 10;
 // After a timeout, so that the waiting downloads do not each wait for their own.
 constexpr std::uint64_t kPauseMs = 2000;
+constexpr int kRetryDelaysMs[] = {100, 400, 1000};
+
+bool is_passing(CURLcode code, long status) {
+  if (code == CURLE_OK) return status == 429 || (status >= 500 && status != 501);
+  return code == CURLE_RECV_ERROR || code == CURLE_SEND_ERROR || code == CURLE_GOT_NOTHING ||
+         code == CURLE_PARTIAL_FILE;
+}
+
+// The rest of the body can repeat the access key.
+std::string error_code_in(const std::string& body) {
+  static const RE2 element(R"(<Code>(\w{1,64})</Code>)");
+  std::string code = "-";
+  RE2::PartialMatch(body, element, &code);
+  return code;
+}
 
 std::string object_at_offset(const std::string& name, std::uint64_t offset) {
   return fmt::format("{}.{}", name, offset / kObjectBytes);
@@ -70,21 +86,29 @@ Result<Bucket::Reply> Bucket::send(const char* method, const std::string& object
   curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, kStalledSeconds);
   curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, &append_to_reply);
   curl_easy_setopt(curl, CURLOPT_WRITEDATA, &reply.body);
-  const CURLcode code = curl_easy_perform(curl);
+  const auto perform = [&] {
+    reply.body.clear();
+    const CURLcode result = curl_easy_perform(curl);
+    reply.status = node::number_about(curl, CURLINFO_RESPONSE_CODE);
+    return result;
+  };
+  CURLcode code = perform();
+  for (const int delay_ms : kRetryDelaysMs) {
+    if (!is_passing(code, reply.status)) break;
+    std::this_thread::sleep_for(std::chrono::milliseconds(delay_ms));
+    code = perform();
+  }
   if (code == CURLE_OPERATION_TIMEDOUT) paused_until_ms_ = node::mono_ms() + kPauseMs;
   if (code != CURLE_OK) return unreachable(code);
-  reply.status = node::number_about(curl, CURLINFO_RESPONSE_CODE);
   return reply;
 }
 
-// The rest of the body can repeat the access key.
+bool Bucket::Reply::lacks_object() const { return status == 404 && error_code_in(body) == "NoSuchKey"; }
+
 Error Bucket::refusal(const Reply& reply) const {
-  static const RE2 code_element(R"(<Code>(\w{1,64})</Code>)");
-  std::string code = "-";
-  RE2::PartialMatch(reply.body, code_element, &code);
   return error(Code::E_UNAVAILABLE,
                UserMessage("the bucket {} returned HTTP {} ({}); check s3.url, s3.region and the credentials",
-                           config_.url, reply.status, code));
+                           config_.url, reply.status, error_code_in(reply.body)));
 }
 
 Result<void> Bucket::put(const std::string& name, int descriptor, std::uint64_t size_bytes) {
@@ -107,17 +131,16 @@ Result<std::string> Bucket::read(const std::string& name, std::uint64_t begin, s
   CIRCULA_TRY(auto reply, send("GET", object, {}, fmt::format("{}-{}", within, within + size - 1)));
   const bool has_bytes = reply.status == 206 || (reply.status == 200 && within == 0);
   if (has_bytes && reply.body.size() == size) return std::move(reply.body);
-  if (!has_bytes && reply.status != 404 && reply.status != 416) return refusal(reply);
+  if (reply.status != 206 && reply.status != 416 && !reply.lacks_object()) return refusal(reply);
   return error(Code::E_DIGEST,
-               UserMessage("{}/{} is missing or too short; restore it, or delete the file's .remote "
-                           "in the store and publish the folder again",
+               UserMessage("{}/{} is missing or too short; restore it, or publish the folder again",
                            config_.url, object));
 }
 
 Result<void> Bucket::remove(const std::string& name, std::uint64_t size_bytes) {
   for (std::uint64_t offset = 0; offset < size_bytes; offset += kObjectBytes) {
     CIRCULA_TRY(const auto reply, send("DELETE", object_at_offset(name, offset)));
-    if (reply.status / 100 != 2 && reply.status != 404) return refusal(reply);
+    if (reply.status / 100 != 2 && !reply.lacks_object()) return refusal(reply);
   }
   return {};
 }

@@ -16,7 +16,7 @@ struct BucketConfig {
   std::string region, credentials_file;
 };
 
-// Each call fails with E_UNAVAILABLE during an outage.
+// Passing errors are retried. Each call fails with E_UNAVAILABLE during an outage.
 class Bucket {
  public:
   explicit Bucket(BucketConfig config) : config_(std::move(config)) {}
@@ -31,6 +31,9 @@ class Bucket {
   struct Reply {
     long status = 0;
     std::string body = {};
+
+    // A wrong bucket or server also returns 404.
+    [[nodiscard]] bool lacks_object() const;
   };
   [[nodiscard]] Result<Reply> send(const char* method, const std::string& object, std::string_view body = {},
                                    const std::string& range = {});

@@ -7,7 +7,9 @@
 
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
+#include "crypto/hash.h"
 #include "crypto/try.h"
+#include "node/runtime/clock.h"
 #include "services/common/jwt.h"
 
 namespace circula::cli::folders {
@@ -17,6 +19,11 @@ using ledger::disk_error;
 using ledger::system_disk;
 
 constexpr std::uint64_t kLocalReadBytes = std::uint64_t{256} * 1024;
+
+// It need not be durable: the next read finds the loss again.
+void create_marker(const std::string& path) {
+  const ledger::Descriptor marker(system_disk(), system_disk().open(path, O_WRONLY | O_CREAT));
+}
 
 }  // namespace
 
@@ -33,7 +40,11 @@ std::string Content::read_cached(std::uint64_t begin, std::uint64_t end) const {
 }
 
 Result<std::string> Content::read(std::uint64_t begin, std::uint64_t end) const {
-  if (is_remote()) return bucket_->read(name_, begin, end);
+  if (is_remote()) {
+    auto piece = bucket_->read(name_, begin, end);
+    if (!piece && piece.error().code == Code::E_DIGEST) create_marker(lost_marker_);
+    return piece;
+  }
   if (std::string piece = read_local(begin, end, 0); !piece.empty()) return piece;
   return error(Code::E_DIGEST, "a stored file cannot be read to its end; check the disk");
 }
@@ -57,7 +68,7 @@ std::optional<std::uint64_t> Contents::size_at(const std::string& path) {
 std::optional<std::uint64_t> Contents::size_of(const crypto::Digest& sha256) {
   const std::string path = files_.path_of(sha256);
   if (const auto size = size_at(path); size && files_.open({sha256, *size})) return size;
-  return size_at(path + std::string(kRemoteSuffix));
+  return exists(lost_marker(sha256)) ? std::nullopt : size_at(path + std::string(kRemoteSuffix));
 }
 
 Result<Content> Contents::open(const StoredFile& file) {
@@ -65,7 +76,39 @@ Result<Content> Contents::open(const StoredFile& file) {
   if (local) return Content(std::move(*local));
   if (size_at(files_.path_of(file.sha256) + std::string(kRemoteSuffix)) != file.size_bytes)
     return local.error();
-  return Content(bucket_, prefix_ + crypto::to_hex(file.sha256.view()));
+  return Content(bucket_, prefix_ + crypto::to_hex(file.sha256.view()), lost_marker(file.sha256));
+}
+
+std::string Contents::lost_marker(const crypto::Digest& sha256) const {
+  return files_.path_of(sha256) + std::string(kLostSuffix);
+}
+
+Result<Content> Contents::open_intact(const StoredFile& file) {
+  auto content = open(file);
+  if (!content || !content->is_remote() || !exists(lost_marker(file.sha256))) return content;
+  return error(Code::E_DIGEST, UserMessage("the bucket has lost {}; restore it, or publish the folder again",
+                                           prefix_ + crypto::to_hex(file.sha256.view())));
+}
+
+// A new modification time makes every reader hash a local file again.
+void Contents::mark_damaged(const crypto::Digest& sha256) const {
+  if (::utimensat(AT_FDCWD, files_.path_of(sha256).c_str(), nullptr, 0) != 0 && errno == ENOENT)
+    create_marker(lost_marker(sha256));
+}
+
+Result<void> Contents::read_back(const StoredFile& file) {
+  const std::string name = prefix_ + crypto::to_hex(file.sha256.view());
+  crypto::Sha256 hash;
+  for (std::uint64_t done = 0; done < file.size_bytes;) {
+    auto piece = bucket_.read(name, done, file.size_bytes);
+    if (!piece && piece.error().code != Code::E_DIGEST) return piece.error();
+    if (!piece) break;
+    hash.update(*piece);
+    done += piece->size();
+  }
+  if (hash.finish() == file.sha256) return {};
+  return error(Code::E_DIGEST,
+               UserMessage("the bucket does not return {} as it was stored; check s3.url", name));
 }
 
 Result<void> Contents::adopt(const std::string& staging, const std::set<crypto::Digest>& files) {
@@ -94,7 +137,9 @@ Result<std::uint64_t> Contents::keep_only(const std::set<crypto::Digest>& files)
   for (const std::string& name : names) {
     const auto sha256 = crypto::fixed_from_hex<crypto::Digest>(name.substr(0, name.find('.')));
     const bool is_remote = name.ends_with(kRemoteSuffix);
-    if (!sha256 || files.contains(*sha256) || (!is_remote && name.find('.') != std::string::npos)) continue;
+    if (!sha256 || files.contains(*sha256) ||
+        (name.find('.') != std::string::npos && !is_remote && !name.ends_with(kLostSuffix)))
+      continue;
     const std::string path = directory_ + "/" + name;
     freed += size_at(path).value_or(0);
     if ((is_remote ? system_disk().rename(path, files_.path_of(*sha256) + std::string(kStaleSuffix))
@@ -113,10 +158,12 @@ Result<void> Contents::move_to_bucket(const crypto::Digest& sha256) {
   if (size == 0 || !file) return {};
   CIRCULA_TRY(ledger::write_file_durably(system_disk(), stale, crypto::as_bytes(std::to_string(size))));
   CIRCULA_TRY(bucket_.put(prefix_ + crypto::to_hex(sha256.view()), file->number(), size));
+  CIRCULA_TRY(read_back({sha256, size}));
   CIRCULA_TRY([[maybe_unused]] const auto locked, lock());
   if (!exists(path)) return {};  // pruned meanwhile
   if (system_disk().rename(stale, path + std::string(kRemoteSuffix)) != 0)
     return disk_error("cannot rename {}", stale);
+  system_disk().unlink(lost_marker(sha256));
   CIRCULA_TRY(ledger::sync_directory(system_disk(), directory_));
   return files_.remove(crypto::to_hex(sha256.view()));
 }
@@ -129,6 +176,7 @@ Result<void> Contents::offload(const std::function<bool()>& must_pause) {
   for (const std::string& name : names) {
     const std::string hex = name.substr(0, name.find('.'));
     const auto sha256 = crypto::fixed_from_hex<crypto::Digest>(hex);
+    if (name.ends_with(kLostSuffix) && !survey_) survey_ = Survey{};
     if (!sha256 || (name != hex && !name.ends_with(kStaleSuffix))) continue;
     if (must_pause()) return {};
     if (name == hex) {
@@ -141,6 +189,35 @@ Result<void> Contents::offload(const std::function<bool()>& must_pause) {
     }
   }
   if (has_settled) offloaded_s_ = status.st_mtim.tv_sec;
+  return {};
+}
+
+Result<void> Contents::survey_losses(const std::function<bool()>& must_pause) {
+  const std::uint64_t began_ms = node::mono_ms();
+  if (!survey_ || began_ms < survey_->next_ms) return {};
+  CIRCULA_TRY(auto names, files_.names());
+  if (std::ranges::none_of(names, [](const std::string& name) { return name.ends_with(kLostSuffix); })) {
+    survey_.reset();
+    return {};
+  }
+  std::ranges::sort(names);
+  for (const std::string& name : names) {
+    const auto sha256 = crypto::fixed_from_hex<crypto::Digest>(name.substr(0, name.find('.')));
+    if (name <= survey_->after || !sha256 || !name.ends_with(kRemoteSuffix)) continue;
+    if (must_pause()) return {};
+    const StoredFile file{*sha256, size_at(directory_ + "/" + name).value_or(0)};
+    Result<void> found;
+    if (exists(lost_marker(*sha256))) {
+      if ((found = read_back(file))) system_disk().unlink(lost_marker(*sha256));
+    } else if (const auto content = open(file); content && survey_->is_first_pass && file.size_bytes != 0) {
+      if (const auto last = content->read(file.size_bytes - 1, file.size_bytes); !last) found = last.error();
+    }
+    if (!found && found.error().code != Code::E_DIGEST) return found;
+    survey_->after = name;
+  }
+  // A hundredth of the time, because each request costs money.
+  survey_ = Survey{"", node::mono_ms() + std::max<std::uint64_t>((node::mono_ms() - began_ms) * 100, 10'000),
+                   false};
   return {};
 }
 

@@ -128,10 +128,13 @@ Result<FileList> FolderStore::files(const Statement& statement) const {
   return files;
 }
 
-Result<void> FolderStore::check_complete(const Statement& statement) {
+Result<void> FolderStore::check_complete(const Statement& statement, bool asks_bucket) {
   CIRCULA_TRY(const auto all, files(statement));
   for (const Entry& file : all) {
-    CIRCULA_TRY(contents_.open({file.sha256, file.size_bytes}));
+    CIRCULA_TRY(const auto content, contents_.open_intact({file.sha256, file.size_bytes}));
+    if (!content.is_remote() || !std::exchange(asks_bucket, false)) continue;
+    if (const auto read = content.read(0, 1); !read)
+      return error(read.error().code, read.error().detail, "bucket");
   }
   return {};
 }
@@ -147,13 +150,24 @@ Result<void> FolderStore::add(const std::string& signed_statement, FileList file
   // A damaged index must not prevent the publication that replaces it.
   const auto earlier = previous == nullptr ? FileList() : this->files(*previous);
   date_files(files, earlier ? *earlier : FileList(), statement.time_s);
+  CIRCULA_TRY(write_index(statement, files));
+  return store_text(statement_path(statement.folder, statement.n), signed_statement);
+}
+
+Result<void> FolderStore::repair(const Statement& statement, FileList files) const {
+  CIRCULA_TRY(const auto first, first_kept(statement.folder));
+  if (statement.n < first || this->files(statement)) return {};
+  date_files(files, {}, statement.time_s);
+  return write_index(statement, files);
+}
+
+Result<void> FolderStore::write_index(const Statement& statement, const FileList& files) const {
   std::string index;
   for (const Entry& file : files)
     index += fmt::format("{} {} {} {}\n", crypto::to_hex(file.sha256.view()), file.size_bytes,
                          file.modified_s, file.path);
   CIRCULA_TRY(ledger::create_directory(ledger::system_disk(), folder_path(statement.folder)));
-  CIRCULA_TRY(store_text(index_path(statement.folder, statement.n), index));
-  return store_text(statement_path(statement.folder, statement.n), signed_statement);
+  return store_text(index_path(statement.folder, statement.n), index);
 }
 
 Result<std::set<crypto::Digest>> FolderStore::contents_in_use() {

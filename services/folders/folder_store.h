@@ -45,12 +45,15 @@ class FolderStore {
   [[nodiscard]] std::string statement_path(const FolderId& id, std::uint32_t n) const;
   // E_FILE if the index is missing or damaged.
   [[nodiscard]] Result<FileList> files(const Statement& statement) const;
-  // E_DIGEST or E_FILE unless every file of the revision can be served.
-  [[nodiscard]] Result<void> check_complete(const Statement& statement);
+  // E_DIGEST or E_FILE unless every file of the revision can be served. With `asks_bucket`, it also reads from one file
+  // there, and E_UNAVAILABLE has the field "bucket".
+  [[nodiscard]] Result<void> check_complete(const Statement& statement, bool asks_bucket = false);
 
   // Appends a revision, whose files are in contents(). E_CONFLICT unless it follows the newest.
   [[nodiscard]] Result<void> add(const std::string& signed_statement, FileList files);
-  // REQUIRES: `before` is at most the newest revision.
+  // Replaces a revision's list if it is damaged.
+  [[nodiscard]] Result<void> repair(const Statement& statement, FileList files) const;
+  // REQUIRES: `before` is at most the newest revision, or after a restore the next one.
   [[nodiscard]] Result<Pruned> prune(const FolderId& id, std::uint32_t before);
   // Of everything in the directory and the bucket, as a quota counts it.
   [[nodiscard]] Result<std::uint64_t> used_bytes() const;
@@ -58,6 +61,7 @@ class FolderStore {
  private:
   [[nodiscard]] std::string folder_path(const FolderId& id) const;
   [[nodiscard]] std::string index_path(const FolderId& id, std::uint32_t n) const;
+  [[nodiscard]] Result<void> write_index(const Statement& statement, const FileList& files) const;
   [[nodiscard]] Result<std::set<crypto::Digest>> contents_in_use();
 
   const std::string directory_;

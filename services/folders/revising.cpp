@@ -72,7 +72,10 @@ Result<Revised> revise(FolderStore& store, const Revising& revising,
   const auto copied = copy_new_files(store, revising.source, staging);
   std::filesystem::remove_all(staging, ignored);
   if (!copied) return copied.error();
-  if (!draft) return Revised{*previous};
+  if (!draft) {
+    CIRCULA_TRY(store.repair(*previous, revising.source.files));
+    return Revised{*previous};
+  }
 
   CIRCULA_TRY(const auto now_s, clock());
   CIRCULA_TRY(const auto text, revising.sign(*draft, now_s));

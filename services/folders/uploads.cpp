@@ -151,7 +151,8 @@ Result<void> Uploads::publish(const std::string& signed_statement, std::string_v
   CIRCULA_TRY(store_.contents().adopt(directory_, uploaded));
   // A repeated request has only repaired the files.
   CIRCULA_TRY(const auto current, store_.folder(statement.folder));
-  if (current->chain.number_of(statement.digest.text()) != 0) return {};
+  if (current->chain.number_of(statement.digest.text()) != 0)
+    return store_.repair(statement, std::move(files));
   return store_.add(signed_statement, std::move(files));
 }
 

@@ -56,10 +56,13 @@ class Address(ConnectorTest):
         self.connector.origin = f"https://{TLS_HOST}:{self.public_port}"
         self.connector.configure("" if self.connector.certificate else f'http.origin = "{self.connector.origin}"')
 
-    def proxy(self, port: int, tls: str = "ssl") -> contextlib.ExitStack:
+    def proxy(self, port: int, tls: str = "ssl", rules: str = "") -> contextlib.ExitStack:
         """The documented configuration, below an error log such as Debian's. Returns once it listens."""
-        site = replaced(PROXY, ("443 ssl", f"{TLS_HOST}:{self.public_port} {tls}"), ("8490", port))
+        site = replaced(
+            PROXY, ("listen [::]:443 ssl;", ""), ("443 ssl", f"{TLS_HOST}:{self.public_port} {tls}"), ("8490", port)
+        )
         site = site.replace("/etc/letsencrypt/live/data.example.org", str(self.keys)).replace("privkey", "key")
+        site = replaced(site, ("location / {", f"{rules} location / {{"))
         stack = self.enterContext(contextlib.ExitStack())
         stack.enter_context(nginx(self.seller.folder(), f"error_log {self.connector.home}/nginx.log; {site}"))
         await_value(self.is_listening, True)
@@ -136,6 +139,15 @@ class Address(ConnectorTest):
             self.connector.stop()
             link = f"{self.connector.origin}/v1/links/{self.seller.token(contract, scope='link')}/1/a.csv"
             self.assertIn("502", tool("curl", "-s", "--cacert", self.keys / "root.pem", link))  # and not logged
+
+    def test_a_proxy_that_admits_only_buyers_holds_no_delivery(self) -> None:
+        contract = self.order()
+        self.use_public_port()
+        issue(self.keys)
+        with self.proxy(self.connector.port, rules="deny all;"):
+            self.connector.start()
+            self.seller.await_status(contract, "delivered")
+            self.connector.await_problem("unreachable", "")
 
     def test_an_unreachable_address_holds_deliveries_only_with_an_invalid_certificate(self) -> None:
         self.connector = self.new_connector(tls=True)

@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """A host keeps its sellers' files in an S3-compatible bucket. The bucket is SeaweedFS; no cloud service is used."""
+import http.server
 import os
 import shutil
+import threading
 import unittest
 
 from connector_market import await_reset, await_value
@@ -10,6 +12,23 @@ from seaweedfs import ACCESS_KEY, REGION, SECRET_KEY, WEED, SeaweedFS
 from system_calls import is_server_killed, kill_at_every_write
 
 FIRST, SECOND = {"kept.csv": b"kept", "daily.csv": b"day 1"}, {"kept.csv": b"kept", "daily.csv": b"day 2"}
+
+
+class Scripted(http.server.BaseHTTPRequestHandler):
+    """Gives its replies in turn, and then repeats the last."""
+
+    replies: list[tuple[int, bytes]] = []
+    methods: list[str] = []
+
+    def do_GET(self) -> None:
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.methods.append(self.command)
+        status, body = self.replies.pop(0) if len(self.replies) > 1 else self.replies[0]
+        self.send_response(status)
+        self.end_headers()
+        self.wfile.write(body)
+
+    do_PUT = do_DELETE = do_GET
 
 
 class Bucket(HostingTest):
@@ -45,7 +64,9 @@ class Bucket(HostingTest):
         await_value(self.stored_digests, {f"{digest_of(one)}.remote" for tree in trees for one in tree.values()})
 
     def await_bucket_problem(self, exists: bool = True) -> None:
-        await_value(lambda: [kind for kind, _ in self.connector.problems()], ["bucket"] if exists else [])
+        await_value(
+            lambda: {kind for kind, _ in self.connector.problems()} - {"no_file"}, {"bucket"} if exists else set()
+        )
 
     def test_files_move_to_the_bucket_and_still_pass_through_the_connector(self) -> None:
         large = os.urandom(LARGE + MIB)
@@ -75,13 +96,14 @@ class Bucket(HostingTest):
             self.assertNotIn(self.server.endpoint, reply.body.decode())
             self.await_bucket_problem()
             self.publish(SECOND, offer.product)
-            later = self.reader(self.seller.contract(offer))
-            later.await_revisions(2, 2)
-            self.assertEqual((later.content(2, "daily.csv"), later.get(2, "kept.csv").status), (b"day 2", 503))
+            later = self.reader(waiting := self.seller.contract(offer))
+            self.connector.await_problem("bucket", waiting)
+            self.assertEqual(self.seller.status(waiting), "funded")
             self.assertIn(digest_of(b"day 2"), self.stored_digests())
         finally:
             self.server.start_gateway()
         self.await_moved(FIRST, SECOND)
+        later.await_revisions(2, 2)
         self.assertEqual((self.downloaded(contract), later.tree(2)), (FIRST, SECOND))
         self.await_bucket_problem(exists=False)
 
@@ -103,7 +125,42 @@ class Bucket(HostingTest):
         self.assertEqual(self.damaged_in_copy("backup", self.seller.folder()), [digest_of(b"day 1")])
         self.server.rclone("deletefile", stored).check_returncode()
         self.assertEqual(reader.get(1, "daily.csv").outcome, "503 E_UNAVAILABLE")
-        self.assertEqual([kind for kind, _ in self.connector.problems()], ["damaged_store"])
+        self.assertIn("damaged_store", [kind for kind, _ in self.connector.problems()])
+
+    def test_lost_objects_hold_deliveries_until_the_seller_publishes_again(self) -> None:
+        offer, _, _ = self.sell_folder(FIRST)
+        self.await_moved(FIRST)
+        self.server.rclone("delete", f":s3:{self.own_prefix}").check_returncode()
+        self.connector.await_problem("damaged_store", later := self.seller.contract(offer))
+        self.assertEqual(self.seller.status(later), "funded")
+        await_value(lambda: sum(name.endswith(".lost") for name in self.stored_digests()), len(FIRST))
+        self.publish(FIRST, offer.product)
+        self.seller.await_status(later, "delivered")
+        self.await_moved(FIRST)
+        self.assertEqual(self.downloaded(later), FIRST)
+
+    def test_another_server_is_neither_trusted_with_files_nor_taken_for_lost_data(self) -> None:
+        offer, _, reader = self.sell_folder(FIRST)
+        self.await_moved(FIRST)
+        mock = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Scripted))
+        threading.Thread(target=mock.serve_forever).start()
+        self.addCleanup(mock.shutdown)
+        self.connector.configure(
+            "hosting.enabled = true", "[s3]", f'url = "http://127.0.0.1:{mock.server_port}/b"', *self.s3[2:]
+        )
+        self.connector.restart()
+        reader.await_revisions(1, 1)
+        Scripted.replies = [(503, b"<Code>SlowDown</Code>"), (500, b""), (206, b"day 1")]
+        self.assertEqual(reader.content(1, "daily.csv"), b"day 1")
+        for reply in (404, b"<Code>NoSuchBucket</Code>"), (200, b"<title>Console</title>"):
+            Scripted.replies = [reply]
+            self.assertEqual(reader.get(1, "daily.csv").status, 503)
+            self.await_bucket_problem()
+        Scripted.methods.clear()
+        self.publish(SECOND, offer.product)
+        await_value(lambda: Scripted.methods.count("PUT") > 1, True)
+        self.assertIn(digest_of(b"day 2"), self.stored_digests())
+        self.assertFalse([name for name in self.stored_digests() if name.endswith(".lost")])
 
     def test_pruning_deletes_objects_and_a_restored_backup_needs_no_bucket(self) -> None:
         offer, backup = self.seller.offer(), self.seller.folder()

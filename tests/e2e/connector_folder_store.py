@@ -2,6 +2,7 @@
 """The upkeep of a store with folders: pruning, backup and restore, a full disk, damage, and the store of 0.4.0."""
 import os
 import shutil
+import time
 import unittest
 from pathlib import Path
 
@@ -88,17 +89,84 @@ class Store(FolderTest):
         self.assertEqual(self.publish(TREES[0], asset)["revision"], 4)
 
     def test_a_damaged_file_is_neither_backed_up_nor_restored(self) -> None:
-        self.publish(TREES[0], self.seller.asset())
+        self.publish(TREES[0], asset := self.seller.asset())
         self.command("backup", backup := self.seller.folder() / "backup")
         self.substitute(b"day 1", b"day 0")
         self.assertEqual(self.damaged_in_copy("backup", second := self.seller.folder()), [digest_of(b"day 1")])
         self.assertEqual([file.read_bytes() for file in second.rglob("files/*")], [b"kept"])
+        self.assertTrue(self.publish(TREES[0], asset)["unchanged"])
+        self.command("backup", second)
         shutil.rmtree(self.connector.store)
         [copy] = backup.rglob(digest_of(b"day 1"))
         copy.unlink()
         copy.write_bytes(b"day 0")
         self.assertEqual(self.damaged_in_copy("restore", backup), [digest_of(b"day 1")])
         self.assertEqual(self.stored_digests(), {digest_of(b"kept")})
+
+    def test_a_damaged_list_or_statement_affects_only_its_folder(self) -> None:
+        _, _, reader = self.license_folder(TREES[0])
+        self.publish(TREES[1], other := self.seller.asset())
+        self.command("backup", backup := self.seller.folder() / "backup")
+        index, statement = (self.stored(f"revisions/{other}/0/1.{kind}") for kind in ("files", "jwt"))
+        good = statement.read_bytes()
+        for file in index, statement:
+            content = file.read_bytes()
+            file.write_bytes(b"")
+            self.assertEqual(self.damaged_in_copy("backup", backup), [file.name])
+            self.assertEqual((backup / file.relative_to(self.connector.store)).read_bytes(), content)
+            self.assertEqual(self.damaged_in_copy("backup", fresh := self.seller.folder()), [file.name])
+            statement.write_bytes(good)
+            self.publish(TREES[1], other)
+            self.command("backup", fresh)
+
+        self.connector.stop()
+        for file in index, statement:
+            (backup / file.relative_to(self.connector.store)).write_bytes(b"")
+            shutil.rmtree(self.connector.store)
+            self.assertEqual(self.damaged_in_copy("restore", backup), [file.name])
+        self.connector.start()
+        reader.await_revisions(1, 1)
+        self.assertEqual(reader.tree(1), TREES[0])
+
+    def test_damaged_revocations_close_only_their_deal(self) -> None:
+        asset, licence, closed = self.license_folder(TREES[0])
+        other = self.reader(self.seller.license(asset))
+        self.connector.stop()
+        (self.connector.store / "revocations" / licence).write_text("damaged")
+        self.connector.start()
+        other.await_revisions(1, 1)
+        self.assertEqual(closed.readable(), "503 E_UNAVAILABLE")
+        self.connector.await_problem("damaged_store", licence)
+
+    def test_a_restore_repeats_later_closures(self) -> None:
+        asset, licence, revoked = self.license_folder(*TREES[:2])
+        self.connector.publish(self.seller.file("wrong.csv", b"wrong"), self.seller.asset())
+        self.command("backup", backup := self.seller.folder() / "backup")
+        self.market.run("buyer", "token", licence, "--revoke-before", "now", "--connector", self.origin)
+        named = self.seller.token(named_deal := self.seller.license(asset), jti="ab" * 16, name="Laptop")
+        json_of(self.connector.get("/v1/keys", named, "POST"))
+        json_of(
+            self.connector.get(
+                f"/v1/keys/{'ab' * 16}",
+                self.seller.token(named_deal, scope="keys", exp=int(time.time()) + 60),
+                "DELETE",
+            )
+        )
+        self.command("withdraw", "wrong.csv")
+        self.publish(TREES[2], asset)
+        self.command("prune", "--for", asset, "--before", 3)
+        self.connector.stop()
+        former = self.connector.store.rename(self.seller.folder() / "former")
+
+        self.assertTrue(self.command("restore", backup)["may_have_reopened"])
+        shutil.rmtree(self.connector.store)
+        restored = self.command("restore", backup, "--closures", former)
+        self.assertEqual((restored["closures"], restored["may_have_reopened"]), (4, False))
+        self.assertEqual([one["status"] for one in self.command("list")["publications"]], ["withdrawn"])
+        self.assertEqual(self.stored_digests(), set())
+        self.connector.start()
+        self.assertEqual([self.connector.access(token) for token in (revoked.token, named)], ["401 E_SESSION"] * 2)
+        self.assertEqual(self.publish(TREES[2], asset)["revision"], 3)
 
     def test_a_lost_file_is_reported_and_publishing_again_repairs_it(self) -> None:
         offer, _, reader = self.sell_folder(TREES[0])

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """An exchange's connector keeps and delivers the folders of sellers that have no server."""
 import os
+import shutil
 import time
 import unittest
 
@@ -60,6 +61,27 @@ class Deliveries(HostingTest):
         self.assertEqual((reader.tree(1), self.downloaded(delivered)), (FIRST, FIRST))
         self.grant_mandate(offer.product)
         self.assertEqual(self.downloaded(later), FIRST)
+
+    def test_a_restored_host_names_the_listings_that_it_cannot_serve(self) -> None:
+        self.connector.start()
+        self.uploader().upload(b"awaits its product")
+        call(self.connector.home, "connector", "backup", backup := self.seller.folder())
+        offer = self.seller.offer()
+        self.publish({"a.csv": b"1"}, offer.product)
+        self.grant_mandate(offer.product)
+        self.connector.stop()
+        shutil.rmtree(self.connector.store)
+        call(self.connector.home, "connector", "restore", backup)
+        self.connector.start()
+
+        def missing() -> list[str]:
+            return [one["listing"] for one in json_of(self.connector.get("/v1/missing"))["listings"]]
+
+        self.connector.await_problem("no_file", offer.listing)
+        self.assertIn(offer.listing, missing())
+        self.assertEqual(self.uploader().missing(b"awaits its product"), {})
+        self.publish({"a.csv": b"1"}, offer.product)
+        self.assertNotIn(offer.listing, missing())
 
     def test_a_file_that_the_host_substitutes_fails_the_download(self) -> None:
         _, contract, reader = self.sell_folder(FIRST)

@@ -71,7 +71,6 @@ class Service(ConnectorTest):
 
         home = self.connector.home
         settings, [key] = json.loads((home / "settings.json").read_text()), home.glob("keys/*.pem")
-        (self.connector.store / "revocations").mkdir(parents=True)
         for name, content in (
             ("connector.toml", "cache_seconds = 1"),
             ("connector.toml", 'http = {origin = "https://127.0.0.2", certificate = "none", private_key = "none"}'),
@@ -83,7 +82,6 @@ class Service(ConnectorTest):
             ("settings.json", json.dumps(settings | {"oid": ""})),
             (settings["policy"], "damaged"),
             (f"keys/{key.name}", "damaged"),
-            (f"connector/revocations/ct-{'0' * 26}", "damaged"),
         ):
             with self.subTest(name=name, content=content):
                 broken = shutil.copytree(home, self.seller.folder() / "home")

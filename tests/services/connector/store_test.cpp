@@ -74,12 +74,15 @@ TEST_F(ConnectorStore, takes_no_path_from_an_id_or_a_name) {
 }
 
 TEST_F(ConnectorStore, keeps_revocations_and_refuses_a_damaged_one) {
-  EXPECT_TRUE(store.revocations().value().empty());
+  DamagedDeals damaged;
+  EXPECT_TRUE(store.revocations(damaged).value().empty());
   ASSERT_TRUE(store.save_revocation(contract, 1'800'000'000));
   ledger::test::write_text(scratch / ("store/revocations/" + contract + ".new"), "20");
-  EXPECT_THAT(store.revocations().value(), ::testing::ElementsAre(::testing::Pair(contract, 1'800'000'000)));
+  EXPECT_THAT(store.revocations(damaged).value(),
+              ::testing::ElementsAre(::testing::Pair(contract, 1'800'000'000)));
   ledger::test::write_text(scratch / ("store/revocations/" + contract), "");
-  EXPECT_FALSE(store.revocations());
+  EXPECT_TRUE(store.revocations(damaged).value().empty());
+  EXPECT_TRUE(damaged.contains(contract));
 }
 
 TEST(ConnectorFiles, are_chosen_by_milestone_then_month_then_version) {

@@ -71,12 +71,12 @@ TEST_F(Revisions, lose_only_their_own_files_when_pruned_and_so_does_the_backup) 
   const Statement second = publish({{"b", "kept"}, {"c", "new"}});
   EXPECT_EQ(store.prune(id, 2).value().size_bytes, 8U);
   EXPECT_EQ(back_up(scratch / "store", {}, scratch / "backup").value().files, 1U);
-  ASSERT_TRUE(restore(scratch / "backup", scratch / "restored"));
+  ASSERT_TRUE(restore(scratch / "backup", scratch / "restored", [] { return Result<void>(); }));
   EXPECT_EQ(contents_of(scratch / "restored/folders"), contents_of(scratch / "store/folders"));
   EXPECT_FALSE(std::filesystem::exists(stored("personal")));
   EXPECT_EQ(served(store, second), (Files{{"b", "kept"}, {"c", "new"}}));
   EXPECT_EQ(store.folder(id).value()->chain.first(), 1U);
-  EXPECT_FALSE(restore(scratch / "backup", scratch / "restored"));
+  EXPECT_FALSE(restore(scratch / "backup", scratch / "restored", [] { return Result<void>(); }));
 }
 
 TEST_F(Revisions, are_not_backed_up_silently_without_a_lost_file) {
