@@ -3,7 +3,7 @@ groups:
   - name: circula-chain
     rules:
       - alert: CirculaNodeDown
-        expr: up{job=~"circula.*", job!~"circula-(connector|portal).*"} == 0
+        expr: up{job=~"circula.*", job!~"circula-(host|connector|portal).*"} == 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -300,3 +300,21 @@ groups:
         annotations:
           summary: The HTTPS certificate of the portal at {{ $labels.instance }} expires within 14 days
           description: Renew http.certificate. The portal loads it without a restart.
+
+  # For hosts of `circula deploy`, where nginx has the certificates.
+  - name: circula-host
+    rules:
+      - alert: CirculaBackupLate
+        expr: time() - circula_host_backup_began_seconds > circula_host_backup_age_max_seconds or up{job="circula-host"} == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The service at {{ $labels.instance }} has no recent, complete backup
+          description: Run `journalctl -u circula-backup` on its host.
+
+      - alert: CirculaHostCertificateExpiring
+        expr: circula_host_certificate_end_seconds - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: The HTTPS certificate of {{ $labels.instance }} expires within 14 days
+          description: Run `certbot renew` on its host, or replace your own certificate and install the host again.

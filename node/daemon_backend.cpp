@@ -34,6 +34,7 @@ NodeStatus Daemon::status() const {
   const Lock lock(published_);
   NodeStatus copy = status_;
   copy.log_size = log_size_;
+  copy.reconciled_restart = config_.reconciled_restart;
   for (NodeStatus::Peer& peer : copy.peers) {
     const auto link = links_.find(peer.node_id);
     if (link == links_.end()) continue;

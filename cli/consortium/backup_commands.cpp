@@ -10,6 +10,7 @@
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
+#include "ledger/proof/chain_file.h"
 #include "ledger/values/calendar.h"
 #include "node/chain/backup.h"
 #include "node/chain/node_files.h"
@@ -43,6 +44,22 @@ Result<node::BackupSource> backup_source(NodeClient& client, const ledger::Genes
   return node::BackupSource{std::move(file), std::move(voters), height, fetch};
 }
 
+// Takes the blocks that an earlier backup has from there. They are validated like the node's.
+node::BackupSource reusing(node::BackupSource source, const std::string& earlier) {
+  auto opened = ledger::ChainFileReader::open(earlier + "/chain.export");
+  if (!opened) return source;
+  source.stored_block = [reader = std::shared_ptr(std::move(*opened)), fetch = source.stored_block,
+                         last = source.height](std::uint64_t at) mutable -> Result<std::string> {
+    // The node's last block confirms the others by its parent's hash.
+    if (reader && at < last) {
+      if (const auto block = reader->next(); block && *block) return std::string(crypto::as_text(**block));
+    }
+    reader.reset();
+    return fetch(at);
+  };
+  return source;
+}
+
 void report_backup(Shell& shell, std::string_view schema, const std::string& directory,
                    const node::BackupContents& contents, const std::string& advice) {
   const std::string time = ledger::format_time_ms(contents.time_ms);
@@ -61,11 +78,17 @@ Result<int> run_backup(Shell& shell, const Arguments& arguments) {
     return error(Code::E_USAGE, "backup connects to the listen.operator address in --config; omit --url");
   CIRCULA_TRY(auto client, operator_client(shell, config));
   CIRCULA_TRY(const auto source, backup_source(client, genesis));
-  CIRCULA_TRY(const auto contents, node::write_backup(genesis, source, arguments.text("DIR")));
+  const std::string directory = arguments.text("DIR");
+  auto written = node::write_backup(
+      genesis, arguments.has("reuse") ? reusing(source, arguments.text("reuse")) : source, directory);
+  // The earlier backup is damaged, or from before a restart.
+  if (!written && arguments.has("reuse") && written.error().code == Code::E_PROOF)
+    written = node::write_backup(genesis, source, directory);
+  CIRCULA_TRY(const auto contents, std::move(written));
   std::string advice = tr("Back up separately: the node's keys, its configuration and the genesis file.\n");
   for (const auto& [height, recovery] : contents.recoveries)
     advice += tr("Restoring also requires the recovery file of block {}.\n", height);
-  report_backup(shell, "backup", arguments.text("DIR"), contents, advice);
+  report_backup(shell, "backup", directory, contents, advice);
   return 0;
 }
 
@@ -94,6 +117,7 @@ Result<int> run_restore(Shell& shell, const Arguments& arguments) {
 constexpr Option kBackupOptions[] = {
     {"DIR", "", "Directory to create", Take::kValue, true},
     {"--config", "FILE", "Configuration of a node running on this machine", Take::kValue, true},
+    {"--reuse", "DIR", "Fetch only the blocks that this earlier backup lacks"},
 };
 constexpr Option kRestoreOptions[] = {
     {"DIR", "", "Backup taken from any node of the chain", Take::kValue, true},

@@ -92,6 +92,14 @@ std::string status_text(Terminal& terminal, api::Status status) {
   text +=
       status_row(tr("height"), tr("{} (log entries: {})", status.executed_height(), status.log_size())) +
       status_row(tr("final"), tr("up to block {} (log entries: {})", checkpoint.height(), checkpoint.size()));
+  if (const auto restart = status.restart(); status.has_restart()) {
+    text += status_row(tr("restart"),
+                       tr("at height {} on {}; records after block {} ({}) may be lost", restart.height(),
+                          restart.time(), restart.last_height(), restart.last_time()));
+    if (restart.holds_payouts())
+      text += status_row(
+          "", tr("{} Payouts wait until the bank statements are reconciled.", terminal.attention()));
+  }
   text += status_row(tr("durability"), status.durability());
   for (const auto& [key, label] :
        {std::pair("not_ready", tr("not ready")), std::pair("why_in_doubt", tr("unconfirmed")),

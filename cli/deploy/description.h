@@ -68,7 +68,9 @@ struct Description {
   std::string acme_server;
   std::map<std::string, CertificateFiles> certificates;  // by host name; empty if certbot obtains them
   std::string backup_repository;
-  std::uint64_t backup_hours = 0;
+  std::int64_t backup_interval_s = 120;
+  // The oldest that the last backup may be.
+  [[nodiscard]] std::int64_t backup_age_max_s() const { return backup_interval_s * 5 / 2; }
   std::map<std::string, std::string> backup_environment;
   std::string feed_database, feed_password;
   std::map<std::string, ServiceSettings, std::less<>> settings;  // by service

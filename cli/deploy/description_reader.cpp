@@ -64,7 +64,8 @@ constexpr node::ConfigKey kDescriptionKeys[] = {
      "Where restic stores the backups: a directory on a network volume, or a URL that starts with `s3:`, "
      "`sftp:` or `rest:`. Required."},
     {"backup.environment", "table", "", "Variables for restic, such as `AWS_ACCESS_KEY_ID`."},
-    {"backup.hours", "integer", "1", "Hours between backups, from 1 to 24."},
+    {"backup.hours", "integer", "",
+     "Hours between backups, from 1 to 24. By default, they run every 2 minutes."},
     {"feed.database", "string", "", "PostgreSQL URL for the feed, without a password."},
     {"feed.password", "string", "", "That database's password."},
     {"node", "table", "", "Settings for every `node.toml`."},
@@ -358,8 +359,9 @@ void DescriptionReader::read_backup() {
   out_.backup_repository = required_text("backup.repository", "/mnt/backup");
   if (!RE2::FullMatch(out_.backup_repository, kRepository))
     fault("expected an absolute path, or a URL that starts with s3:, sftp: or rest:", "backup.repository");
-  out_.backup_hours = count_of("backup.hours", 1);
-  if (out_.backup_hours == 0 || out_.backup_hours > kBackupHoursMax)
+  const std::uint64_t hours = count_of("backup.hours", 1);
+  if (table_.at_path("backup.hours")) out_.backup_interval_s = static_cast<std::int64_t>(hours * 3600);
+  if (hours == 0 || hours > kBackupHoursMax)
     fault(UserMessage("the value must be {} to {}", 1, kBackupHoursMax), "backup.hours");
   const auto variables = table_.at_path("backup.environment");
   const UserMessage form = "expected variables in capital letters, such as {AWS_ACCESS_KEY_ID = \"…\"}";

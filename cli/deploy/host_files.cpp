@@ -62,7 +62,9 @@ class HostFiles {
     put("nginx/certbot.conf", packaged("certbot-nginx.conf", {{"HOST_NAMES", host_names()}}));
     put("systemd/circula-backup.service", packaged("circula-backup.service"));
     put("systemd/circula-backup.timer",
-        packaged("circula-backup.timer", {{"=1h", fmt::format("={}h", description_.backup_hours)}}));
+        packaged("circula-backup.timer", {{"=120s", fmt::format("={}s", description_.backup_interval_s)}}));
+    for (const std::string unit : {"circula-closures.path", "circula-closures.service"})
+      put("systemd/" + unit, packaged(unit));
     add_variables();
     return {};
   }
@@ -139,10 +141,12 @@ class HostFiles {
     set_key(table, "http.origin", description_.origin_of(service));
     if (service == kConnector) set_key(table, "hosting.enabled", true);
     if (service == kPortal) {
-      // Browsers use one node. The site survives the loss of every other host if that node shares its own.
-      const auto node = host_.names.find(kNode);
-      set_key(table, "public_node",
-              node == host_.names.end() ? description_.node_urls().front() : node->second.origin);
+      // Links name the first node, and they outlive every other host if that node shares the site's.
+      std::vector<std::string> nodes = description_.node_urls();
+      if (const auto own = host_.names.find(kNode); own != host_.names.end())
+        std::ranges::stable_partition(nodes,
+                                      [&](const std::string& url) { return url == own->second.origin; });
+      set_key(table, "public_node", fmt::to_string(fmt::join(nodes, ",")));
       if (description_.host_of(kConnector) != nullptr)
         set_key(table, "hosting", description_.origin_of(kConnector));
     }
@@ -193,7 +197,7 @@ class HostFiles {
     put(fmt::format("nginx/{}.conf", proxy.service),
         packaged(proxy.sample,
                  {{std::string(proxy.sample_name), address.host},
-                  {"listen 443", fmt::format("listen {}", address.port)},
+                  {"443 ssl", fmt::format("{} ssl", address.port)},
                   {"/etc/letsencrypt/live", is_given ? "/etc/circula/tls" : "/etc/letsencrypt/live"},
                   {"    location / {", monitoring + "    location / {"}}));
   }
@@ -210,7 +214,8 @@ class HostFiles {
                          variable("node_id", node == nullptr ? "" : std::to_string(node->id())) +
                          variable("recovered", node == nullptr ? "" : node->recovery));
     std::string text = variable("repository", description_.backup_repository) +
-                       variable("chain", home_settings(deployment_).chain_id.substr(0, 16));
+                       variable("chain", home_settings(deployment_).chain_id.substr(0, 16)) +
+                       variable("age_max", std::to_string(description_.backup_age_max_s()));
     for (const std::string& service : host_.services()) {
       if (service == kFeed) continue;
       text += variable(service + "_password",
@@ -230,20 +235,25 @@ class HostFiles {
 
 std::string prometheus_jobs(const Deployment& deployment) {
   std::string text = std::string(kWrittenBy) + packaged("prometheus.yml");
+  const auto add_job = [&](std::string_view name, std::string_view path, const std::string& targets) {
+    if (targets.empty()) return;
+    text += fmt::format(
+        "  - job_name: {}\n    scheme: https\n    metrics_path: {}\n    authorization: {{credentials: "
+        "\"{}\"}}\n"
+        "    static_configs:\n      - targets:\n{}",
+        name, path, monitoring_token(deployment.inventory), targets);
+  };
+  std::string all_targets;
   for (const std::string_view service : {kNode, kPortal, kConnector}) {
     std::string targets;
     for (const Host& host : deployment.description.hosts) {
       if (const auto name = host.names.find(service); name != host.names.end())
         targets += fmt::format("          - \"{}\"\n", name->second.address.text());
     }
-    if (targets.empty()) continue;
-    text += fmt::format(
-        "  - job_name: circula{}\n    scheme: https\n    metrics_path: {}\n    authorization: {{credentials: "
-        "\"{}\"}}\n"
-        "    static_configs:\n      - targets:\n{}",
-        service == kNode ? "" : fmt::format("-{}", service), kMetricsPath,
-        monitoring_token(deployment.inventory), targets);
+    add_job(service == kNode ? "circula" : fmt::format("circula-{}", service), kMetricsPath, targets);
+    all_targets += targets;
   }
+  add_job("circula-host", "/.well-known/circula/host", all_targets);
   return text;
 }
 

@@ -18,7 +18,7 @@ namespace {
 
 using service::wall_seconds;
 
-constexpr ledger::Seconds kDaySeconds = 86'400, kHourSeconds = 3600;
+constexpr ledger::Seconds kDaySeconds = 86'400;
 // certbot renews 30 days before the end.
 constexpr ledger::Seconds kCertificateDaysMin = 14;
 // A voter defers blocks that are 5 seconds ahead. The Date header has whole seconds.
@@ -144,8 +144,7 @@ class ServiceCheck {
   }
   [[nodiscard]] Checked backup_age() const {
     const UserMessage last("the last one began at {}", ledger::format_time(backup_s_));
-    const auto hours = static_cast<ledger::Seconds>(deployment_.description.backup_hours);
-    if (wall_seconds() - backup_s_ <= (hours + 1) * kHourSeconds) return last;
+    if (wall_seconds() - backup_s_ <= deployment_.description.backup_age_max_s()) return last;
     return failure(last.followed_by(see_log("circula-backup")));
   }
 

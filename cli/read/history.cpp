@@ -9,6 +9,7 @@
 #include "cli/read/history_answer.h"
 #include "cli/shell/end_option.h"
 #include "cli/shell/time_option.h"
+#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/language.h"
 #include "client/text/terms.h"
@@ -39,16 +40,17 @@ class EventsText {
     for (boost::json::value& item : rows) {
       if (!item.is_object()) continue;
       boost::json::object& row = item.get_object();
-      std::string name = text_at(row, "name");
-      if (const auto effect = crypto::from_base64url(text_at(row, "bytes"))) {
+      const api::HistoryRow event(row);
+      std::string name = event.name().text;
+      if (const auto effect = crypto::from_base64url(event.bytes())) {
         const boost::json::object view =
             ledger::effect_view(*effect, {.with_defaults = false, .kinds = {}, .kind_of = &kind_of});
         name = effect_term(view);
         row["fields"] = object_at(view, "fields");
       }
-      text += tr("entry {}", text_at(row, "index")) + "  " + text_at(row, "time") + "  " + name + "\n" +
+      text += tr("entry {}", event.index()) + "  " + event.time() + "  " + name + "\n" +
               fields_text(object_at(row, "fields"), width, 2, currency_named(row, currency), name_of);
-      if (text_at(row, "name") == "deposit corrected" && text_at(object_at(row, "fields"), "oid").empty())
+      if (event.name() == "deposit corrected" && text_at(object_at(row, "fields"), "oid").empty())
         text += tr("  The deposit was reversed: the bank never received the funds.\n");
     }
     CIRCULA_TRY(status_);

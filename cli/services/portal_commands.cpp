@@ -1,5 +1,6 @@
 // `circula portal`: the operator's commands.
 #include <boost/json.hpp>
+#include <sstream>
 
 #include "cli/services/service_start.h"
 #include "cli/shell/problem.h"
@@ -33,15 +34,22 @@ Result<Installation> installation_of(Shell& shell, const Arguments& arguments) {
 }
 
 Result<void> fill_defaults(Config& config, const Home& home, Shell& shell) {
-  if (config.public_node.empty()) {
-    CIRCULA_TRY(const auto urls, config.nodes.empty() ? shell.url() : config.nodes);
-    const auto origin = node::secure_origin(urls.substr(0, urls.find(',')));
-    if (!origin) return error(Code::E_CONFIG, origin.error().detail, "public_node");
-    config.public_node = *origin;
+  const auto is_private = [&](const std::string& origin) {
+    return !config.origin.empty() && origin.starts_with("http:");
+  };
+  std::vector<std::string>& nodes = config.public_nodes;
+  if (nodes.empty()) {
+    CIRCULA_TRY(const auto list, config.nodes.empty() ? shell.url() : config.nodes);
+    std::istringstream urls(list);
+    for (std::string url; std::getline(urls, url, ',');) {
+      const auto origin = node::secure_origin(url);
+      if (!origin && nodes.empty()) return error(Code::E_CONFIG, origin.error().detail, "public_node");
+      if (origin && (nodes.empty() || !is_private(*origin))) nodes.push_back(*origin);
+    }
   }
-  if (!config.origin.empty() && config.public_node.starts_with("http:"))
+  if (const auto hidden = std::ranges::find_if(nodes, is_private); hidden != nodes.end())
     return error(Code::E_CONFIG,
-                 UserMessage("members cannot reach the node at {}; set its public URL", config.public_node),
+                 UserMessage("members cannot reach the node at {}; set its public URL", *hidden),
                  "public_node");
   if (config.name.empty()) config.name = home.settings.name.empty() ? home.settings.oid : home.settings.name;
   if (config.name_en.empty()) config.name_en = config.name;
@@ -63,13 +71,16 @@ Result<int> copy_portal(Shell& shell, const Arguments& arguments, bool is_restor
   CIRCULA_TRY(const auto installed, installation_of(shell, arguments));
   const std::string backup = arguments.text("DIR"), &store = installed.config.store,
                     &to = is_restore ? store : backup;
-  CIRCULA_TRY(const auto copied, copy_store(is_restore ? Source::kBackup : Source::kStore,
-                                            is_restore ? backup : store, to, installed.owner()));
+  CIRCULA_TRY(const auto copied,
+              copy_store(is_restore ? Source::kBackup : Source::kStore, is_restore ? backup : store, to,
+                         installed.owner(), is_restore ? "" : arguments.text("reuse")));
   std::string text = tr("{} Copied the portal's data to {}\n  Documents: {}\n  Messages: {}\n",
                         copied.damaged.empty() ? shell.terminal().good() : shell.terminal().attention(), to,
                         copied.documents, copied.messages);
   if (is_restore)
-    text += tr("Repeat every erasure that is newer than the backup, and then start the portal.\n");
+    text +=
+        tr("Repeat every erasure that is newer than the backup, and then start the portal.\nTell members "
+           "that passwords and notice addresses are as they were at the backup.\n");
   shell.answer("portal_copy",
                {{"directory", to},
                 {"documents", copied.documents},
@@ -153,8 +164,10 @@ Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
 constexpr Option kPortalConfigOption = {
     "--config", "FILE", "Portal configuration in TOML (default: portal.toml in the home, if it exists)"};
 constexpr Option kRunOptions[] = {kPortalConfigOption};
-constexpr Option kBackupOptions[] = {{"DIR", "", "New or empty directory for the backup", Take::kValue, true},
-                                     kPortalConfigOption};
+constexpr Option kBackupOptions[] = {
+    {"DIR", "", "New or empty directory for the backup", Take::kValue, true},
+    {"--reuse", "DIR", "Link the documents that this earlier backup has, instead of copying them"},
+    kPortalConfigOption};
 constexpr Option kRestoreOptions[] = {{"DIR", "", "Directory of the backup", Take::kValue, true},
                                       kPortalConfigOption};
 constexpr Option kEraseOptions[] = {

@@ -78,6 +78,13 @@ bool another_node_may_serve(const Error& failure) {
          another_node_may_serve("GET", ledger::outcome_row(failure.code).http_status);
 }
 
+bool is_ready_node(const std::string& url) {
+  constexpr std::chrono::milliseconds kLimit{2'000};
+  auto http = node::HttpClient::make({.url = url, .connect_timeout = kLimit, .timeout = kLimit});
+  const auto reply = http ? http->get("/readyz") : http.error();
+  return reply && reply->status == 200;
+}
+
 bool is_read_request(std::string_view method, std::string_view target) {
   return method == "GET" || target.starts_with("/v1/dryrun") || target.starts_with("/v1/imports/plan");
 }
@@ -182,6 +189,12 @@ Result<void> NodeClient::connect() {
   node::HttpClientOptions options;
   options.url = urls_[current_];
   options.timeout = timeout_;
+  // A request may rightly take a minute, so only readiness shows that a node has stalled.
+  if (urls_.size() > 1 && timeout_ > std::chrono::seconds(5))
+    options.gives_up = [urls = urls_, own = options.url] {
+      const auto is_better = [&](const std::string& url) { return url != own && is_ready_node(url); };
+      return !is_ready_node(own) && std::ranges::any_of(urls, is_better);
+    };
   CIRCULA_TRY(auto made, node::HttpClient::make(std::move(options)));
   http_.emplace(std::move(made));
   return {};

@@ -1,7 +1,7 @@
 // A node as a client sees it: questions and JSON answers (docs/reference/api.md), with a session made when one is
 // asked for.
 //
-// A context may name several nodes, with commas: the next one is asked when one does not answer, or says that
+// A context may name several nodes, with commas: the next one is asked when one does not answer, stalls, or says that
 // it cannot help now. By default, a node must show that it is current: a quorum confirms the first read.
 // Problems become errors of the same code, detail and field.
 // Thread rule: one thread.

@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "client/nodes/node_client.h"
+#include "client/nodes/responses.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "node/http/http_client.h"
@@ -79,12 +80,9 @@ FoundEntries entries_of(node::HttpClient& client, std::uint64_t first, std::uint
     if (!page) found.why_no_more = page.error().detail.text();
     const auto* entries = page ? page->if_contains("entries") : nullptr;
     if (entries == nullptr || !entries->is_array() || entries->as_array().empty()) return found;
-    for (const json::value& each : entries->as_array()) {
-      const json::object& entry = each.as_object();
-      const auto* outcome = entry.if_contains("outcome");
-      const bool is_record = text_at(entry, "kind") == "record" && outcome != nullptr && outcome->is_int64();
-      if (is_record)
-        found.by_index[number_at(entry, "index")] = {text_at(entry, "record"), outcome->as_int64()};
+    for (const cli::api::Entry entry : entries->as_array()) {
+      if (entry.kind() == "record" && entry.has_outcome())
+        found.by_index[entry.index()] = {entry.record(), static_cast<std::int64_t>(entry.outcome())};
     }
     first += entries->as_array().size();
   }

@@ -9,6 +9,7 @@
 #include "ledger/state/parameters.h"
 #include "ledger/values/amount_text.h"
 #include "node/api/follow_up_view.h"
+#include "node/api/restart.h"
 #include "node/api/stored_fields.h"
 #include "node/views/related_view.h"
 
@@ -28,11 +29,29 @@ ledger::Error review_cause(UserMessage detail) {
   return ledger::error(ledger::Code::E_STATE, std::move(detail));
 }
 
-// No kind of subject with tasks concerns the calendar, so the task belongs to the voter's organisation.
+// A task that concerns no kind of subject belongs to its actor's organisation.
+bool asks_for_own_tasks(const TaskQuery& query) {
+  return query.kinds == views::RelatedView::kinds() &&
+         (query.object.empty() || query.object == ledger::org_key(query.actor));
+}
+
+Result<void> add_restart_task(const Backend& backend, const TaskQuery& query, std::vector<FollowUp>& found) {
+  const auto restart = last_restart(backend);
+  if (!restart || !restart->holds_payouts) return {};
+  const ledger::SubjectKey own = ledger::org_key(query.actor);
+  CIRCULA_TRY(const auto member, stored_fields<proto::OrgState>(backend, own));
+  if (member && (ledger::has_kind(*member, proto::ORG_KIND_EXCHANGE) ||
+                 ledger::has_kind(*member, proto::ORG_KIND_BANK)))
+    found.push_back({own,
+                     {.action = "reconcile_restart",
+                      .actors = {query.actor},
+                      .cause = review_cause(restart->summary())}});
+  return {};
+}
+
 Result<void> add_calendar_task(const Backend& backend, const TaskQuery& query, Seconds now_s,
                                std::vector<FollowUp>& found) {
   const ledger::SubjectKey own = ledger::org_key(query.actor);
-  if (query.kinds != views::RelatedView::kinds() || (!query.object.empty() && query.object != own)) return {};
   CIRCULA_TRY(const auto parameters,
               stored_fields<proto::Parameters>(backend, ledger::config_key("parameters")));
   const auto year = parameters ? ledger::year_without_holidays(*parameters, now_s) : std::nullopt;
@@ -97,7 +116,9 @@ Result<std::vector<FollowUp>> follow_ups(const Backend& backend, const ledger::W
               "threshold; suspend it if it has not authorised them",
               stored->buyer(), ledger::amount_text(total, stored->currency()), ledger::day_key(time_s)))}});
   }
+  if (!asks_for_own_tasks(query)) return found;
   CIRCULA_TRY(add_calendar_task(backend, query, now_s, found));
+  CIRCULA_TRY(add_restart_task(backend, query, found));
   return found;
 }
 

@@ -1,5 +1,5 @@
 // Tasks that belong to no open subject: a title that has changed hands, a share that its payee has lost, purchases that
-// together pass an approval threshold, and the end of the holidays.
+// together pass an approval threshold, the end of the holidays, and a restart of the chain.
 #pragma once
 
 #include "ledger/state/task.h"

@@ -5,6 +5,7 @@
 #include "ledger/values/calendar.h"
 #include "node/api/context.h"
 #include "node/api/health_view.h"
+#include "node/api/restart.h"
 #include "node/api/views.h"
 #include "node/runtime/metrics.h"
 #include "node/witness/witness_service.h"
@@ -97,6 +98,15 @@ json::object status_view(const Context& context) {
   if (const auto& portals = context.options.portals; !portals.empty())
     view["portals"] = boost::json::array(portals.begin(), portals.end());
   if (!context.options.filing_number.empty()) view["filing_number"] = context.options.filing_number;
+  if (const auto restart = last_restart(context.backend)) {
+    json::object& shown =
+        view["restart"].emplace_object() = {{"height", number_text(restart->height)},
+                                            {"last_height", number_text(restart->height - 1)},
+                                            {"recent", restart->is_recent},
+                                            {"holds_payouts", restart->holds_payouts}};
+    put_time(shown, "time", restart->time_ms);
+    put_time(shown, "last_time", restart->last_time_ms);
+  }
   view["read_only"] = status.read_only;
   view["in_doubt"] = status.in_doubt;
   if (!status.why_in_doubt.empty()) view["why_in_doubt"] = status.why_in_doubt;

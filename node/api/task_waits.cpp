@@ -7,6 +7,7 @@
 #include "ledger/disputes/dispute.pb.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/trade/contract.pb.h"
+#include "node/api/restart.h"
 #include "node/api/stored_fields.h"
 #include "node/views/related_lists.h"
 
@@ -48,6 +49,9 @@ Result<std::optional<UserMessage>> payout_wait(const Backend& backend, const Cal
                                                ledger::Seconds now_s) {
   using ledger::proto::DisputeState;
   using ledger::proto::PayoutState;
+  if (const auto restart = last_restart(backend); restart && restart->holds_payouts)
+    return std::optional(restart->summary().followed_by(
+        "the payout waits until the bank's statement is reconciled, because it may have been paid"));
   const std::string& payee = payout.payee();
   CIRCULA_TRY(const auto dispute,
               first_related<DisputeState>(

@@ -62,6 +62,9 @@ constexpr ConfigKey kKeys[] = {
     {"ignore_voters", "list", "",
      "Ids of voters that this node excludes from consensus, such as `[2]`. Use it only to remove a censoring "
      "leader, as the runbook describes."},
+    {"reconciled_restart", "integer", "0",
+     "Height of the chain's last restart, once every bank statement has been reconciled with it. Until then, "
+     "payouts wait."},
     {"witnesses", "list", "",
      "Up to 8 outside witnesses that cosign final checkpoints, as tables with the keys `key` and `url`."},
     {"witnessing.interval_seconds", "integer", "1",
@@ -127,6 +130,7 @@ class ConfigReader : SettingsReader {
     read_address_header();
     config_.http_portals = origins_of("http.portals");
     config_.http_filing_number = value_of<std::string>("http.filing_number", "");
+    config_.reconciled_restart = count_of("reconciled_restart", 0);
     read_budget();
     read_peers();
     read_ignored_voters();

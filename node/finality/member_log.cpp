@@ -55,6 +55,11 @@ void MemberLog::put(std::uint64_t height, Configuration configuration) {
   list_peers();
 }
 
+std::uint64_t MemberLog::last_recovery(std::uint64_t height) const {
+  const auto later = recoveries_.upper_bound(height);
+  return later == recoveries_.begin() ? 0 : std::prev(later)->first;
+}
+
 void MemberLog::authorise(std::optional<Configuration> next) {
   next_ = std::move(next);
   list_peers();

@@ -55,6 +55,9 @@ class MemberLog {
   // The first block above `height` whose successors others cosign.
   [[nodiscard]] std::optional<std::uint64_t> handover_after(std::uint64_t height) const;
 
+  // The height of the last recovery block up to `height`; 0 if there is none.
+  [[nodiscard]] std::uint64_t last_recovery(std::uint64_t height) const;
+
   [[nodiscard]] const Member* member(NodeNumber node) const;
   // In the configuration in force, in either half.
   [[nodiscard]] bool votes(NodeNumber node) const;

@@ -71,6 +71,8 @@ struct NodeStatus {
   std::uint32_t learners_up = 0;
   std::uint64_t committed_height = 0;
   std::uint64_t executed_height = 0;
+  std::uint64_t restart_height = 0;      // of the last executed recovery block; 0: none
+  std::uint64_t reconciled_restart = 0;  // the setting
   bool is_isolated = false;    // a learner or guest without recent contact with a voter, direct or indirect
   bool is_far_behind = false;  // of what others know to be final
   std::uint64_t ledger_time_ms = 0;

@@ -19,6 +19,7 @@ using ledger::Code;
 
 constexpr long kClientReadBytes = 65'536;
 constexpr std::size_t kHeaderBytesMax = 65'536;
+constexpr std::chrono::milliseconds kPatience{2'000};
 
 struct Address {
   bool secure = false;
@@ -229,6 +230,7 @@ CURLcode HttpClient::State::run(ClientExchange& exchange) {
   // Removal closes the connection if the response is incomplete.
   const std::shared_ptr<CURL> added(exchange.handle.get(),
                                     [&](CURL* curl) { curl_multi_remove_handle(multi.get(), curl); });
+  auto patient_until = std::chrono::steady_clock::now() + kPatience;
   for (int count = 0; curl_multi_perform(multi.get(), &count) == CURLM_OK;) {
     if (exchange.is_streaming() && std::exchange(exchange.has_piece, false)) {
       const bool wants_more = (*exchange.on_piece)(exchange.reply.status, exchange.reply.body);
@@ -241,6 +243,13 @@ CURLcode HttpClient::State::run(ClientExchange& exchange) {
     if (exchange.deadline)
       left = std::chrono::ceil<decltype(left)>(*exchange.deadline - std::chrono::steady_clock::now());
     if (left.count() <= 0) return CURLE_OPERATION_TIMEDOUT;
+    if (options.gives_up) {
+      if (std::chrono::steady_clock::now() >= patient_until) {
+        if (options.gives_up()) return CURLE_ABORTED_BY_CALLBACK;
+        patient_until = std::chrono::steady_clock::now() + kPatience;
+      }
+      left = std::min(left, kPatience / 4);
+    }
     curl_multi_poll(multi.get(), nullptr, 0, static_cast<int>(left.count()), nullptr);
   }
   return CURLE_OUT_OF_MEMORY;
@@ -312,6 +321,8 @@ ledger::Error HttpClient::State::failure(const ClientExchange& exchange, CURLcod
       return failed("the server's key does not match the expected key");
     case CURLE_SSL_CONNECT_ERROR:
       return failed(handshake_fault(exchange.reason), "tls");
+    case CURLE_ABORTED_BY_CALLBACK:
+      return failed("the server is not ready");
     case CURLE_OK:  // within the header
     case CURLE_GOT_NOTHING:
     case CURLE_PARTIAL_FILE:

@@ -38,6 +38,8 @@ struct HttpClientOptions {
   // the host name decide.
   std::optional<crypto::Digest> server_key = std::nullopt;
   bool keeps_certificates = false;
+  // Asked after every 2 seconds of waiting for a response. True ends the request with E_CONNECT.
+  std::function<bool()> gives_up = {};
 };
 
 class HttpClient {

@@ -60,6 +60,7 @@ NodeStatus Replica::status() const {
   }
   status.committed_height = log_.committed_height();
   status.executed_height = log_.executed_height();
+  status.restart_height = members_->last_recovery(status.executed_height);
   status.is_isolated = is_isolated();
   status.is_far_behind = is_far_behind();
   status.ledger_time_ms = log_.executed_time_ms();

@@ -1,6 +1,7 @@
 #include "services/portal/backup.h"
 
 #include <sys/stat.h>
+#include <unistd.h>
 #include <filesystem>
 
 #include "client/files/local_file.h"
@@ -9,6 +10,8 @@
 
 namespace circula::cli::portal {
 namespace {
+
+constexpr const char* kReplaceableMarker = "/REPLACEABLE";
 
 Result<void> copy_database_file(const std::string& from, const std::string& draft) {
   service::FileStore directory(draft);
@@ -36,11 +39,18 @@ Result<bool> copy_document(Sql& sql, const std::string& path, const std::string&
 
 // Without `live`, the source is only read, so that a backup can be on read-only media.
 Result<CopiedStore> fill_copy(const std::string& from, Store* live, const std::string& draft,
-                              const std::string& to, const StoreOwner& owner) {
+                              const std::string& to, const StoreOwner& owner, const std::string& earlier) {
   CIRCULA_TRY(live != nullptr ? live->copy_database(draft) : copy_database_file(from, draft));
   const service::FileStore source(from + "/files");
   CIRCULA_TRY(const auto copy, Store::open(draft, owner));
-  service::FileStore files(to + "/files");
+  service::FileStore files(to + "/files"), reusable(earlier + "/files");
+  CIRCULA_TRY(ledger::create_directory(ledger::system_disk(), to + "/files"));
+  const auto is_reused = [&](const crypto::Digest& sha256, const std::string& original) {
+    std::uint64_t size = 0;
+    return !earlier.empty() && ledger::system_disk().file_size(original, size) == 0 &&
+           reusable.open({sha256, size}) &&
+           ::link(reusable.path_of(sha256).c_str(), files.path_of(sha256).c_str()) == 0;
+  };
   return copy->write([&](Sql& sql) -> Result<CopiedStore> {
     if (sql.texts("PRAGMA integrity_check") != std::vector<std::string>{"ok"})
       return error(Code::E_STORAGE_CORRUPT, "the portal's database is damaged; use an earlier backup");
@@ -48,7 +58,8 @@ Result<CopiedStore> fill_copy(const std::string& from, Store* live, const std::s
     for (const std::string& name : sql.texts("SELECT DISTINCT sha256 FROM uploads")) {
       const auto sha256 = crypto::fixed_from_hex<crypto::Digest>(name);
       const std::string path = source.path_of(sha256 ? *sha256 : crypto::Digest());
-      CIRCULA_TRY(const bool is_intact, copy_document(sql, path, name, files));
+      CIRCULA_TRY(const bool is_intact,
+                  sha256&& is_reused(*sha256, path) ? true : copy_document(sql, path, name, files));
       if (is_intact) {
         ++copied.documents;
         continue;
@@ -62,6 +73,7 @@ Result<CopiedStore> fill_copy(const std::string& from, Store* live, const std::s
         sql.run("DELETE FROM uploads WHERE sha256 = ?", name);
       }
     }
+    CIRCULA_TRY(ledger::sync_directory(ledger::system_disk(), to + "/files"));
     // The original may send more notices before this copy takes its place.
     sql.run("UPDATE notices SET maybe_sent = 1");
     sql.run("UPDATE portal SET is_restored = 1");
@@ -76,11 +88,15 @@ Result<CopiedStore> fill_copy(const std::string& from, Store* live, const std::s
 }  // namespace
 
 Result<CopiedStore> copy_store(Source source, const std::string& from, const std::string& to,
-                               const StoreOwner& owner) {
+                               const StoreOwner& owner, const std::string& earlier) {
   namespace fs = std::filesystem;
   std::error_code failed;
   if (!exists(Store::database_in(from)))
     return error(Code::E_FILE, UserMessage("{} is not a portal's store or a complete backup", from));
+  if (source == Source::kBackup && exists(to + kReplaceableMarker) && !fs::equivalent(from, to, failed)) {
+    CIRCULA_TRY(service::check_own_store(to));
+    for (const fs::directory_entry& entry : fs::directory_iterator(to, failed)) fs::remove_all(entry, failed);
+  }
   if (exists(to) && !(fs::is_directory(to, failed) && fs::is_empty(to, failed)))
     return error(Code::E_FILE,
                  UserMessage("{} is not an empty directory; move it aside, or choose another", to));
@@ -90,7 +106,7 @@ Result<CopiedStore> copy_store(Source source, const std::string& from, const std
     CIRCULA_TRY(live, Store::open(from, owner));
   }
   const std::string draft = to + "/incomplete";
-  auto copied = fill_copy(from, live.get(), draft, to, owner);
+  auto copied = fill_copy(from, live.get(), draft, to, owner, earlier);
   if (copied && ledger::system_disk().rename(Store::database_in(draft), Store::database_in(to)) != 0)
     copied = ledger::disk_error("cannot rename {}", Store::database_in(draft));
   fs::remove_all(draft, failed);
@@ -98,8 +114,18 @@ Result<CopiedStore> copy_store(Source source, const std::string& from, const std
     fs::remove_all(to + "/files", failed);
     return copied;
   }
+  if (source == Source::kBackup && !copied->damaged.empty()) {
+    CIRCULA_TRY(write_text(to + kReplaceableMarker, ""));
+  }
   CIRCULA_TRY(ledger::sync_directory(ledger::system_disk(), to));
   return copied;
+}
+
+Result<void> claim_store(const std::string& store) {
+  const std::string marker = store + kReplaceableMarker;
+  if (!exists(marker)) return {};
+  if (ledger::system_disk().unlink(marker) != 0) return ledger::disk_error("cannot remove {}", marker);
+  return ledger::sync_directory(ledger::system_disk(), store);
 }
 
 }  // namespace circula::cli::portal

@@ -12,9 +12,13 @@ struct CopiedStore {
 
 enum class Source : std::uint8_t { kStore, kBackup };
 
-// A store may be in use. `to` must not exist or be empty, and is complete if it has the database.
-// Every file is checked against its digest. A damaged file's uploads stay listed, so that it can be put back.
+// A store may be in use. `to` must not exist or be empty, and is complete if it has the database. A restore also
+// replaces an earlier one that lacked files, unless a portal has run on it.
+// Files that the backup `earlier` has are linked from there.
+// Every other file is checked against its digest. A damaged file's uploads stay listed, so that it can be put back.
 [[nodiscard]] Result<CopiedStore> copy_store(Source source, const std::string& from, const std::string& to,
-                                             const StoreOwner& owner);
+                                             const StoreOwner& owner, const std::string& earlier = {});
+// From now on, no restore replaces this store.
+[[nodiscard]] Result<void> claim_store(const std::string& store);
 
 }  // namespace circula::cli::portal

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 #include <boost/url/parse.hpp>
+#include <sstream>
 
 #include "ledger/values/currency.h"
 #include "ledger/values/object_id.h"
@@ -15,8 +16,8 @@ namespace {
 constexpr node::ConfigKey kPortalKeys[] = {
     service::kNodesKey,
     {"public_node", "string", "",
-     "URL of the node that members use, for the signing app and the links in notices. The default is the "
-     "first node."},
+     "URLs of the nodes that browsers use, separated by commas. Links name the first. The default is "
+     "`nodes`."},
     {"site", "boolean", "false",
      "Serve the web UI, and store customers' keys encrypted under their passwords. Those customers trust the "
      "operator with their signatures. Requires mail.url."},
@@ -88,8 +89,10 @@ class PortalConfigReader : service::ConfigReader {
     constexpr int kMibShift = 20;
     Config config;
     read_common(config);
-    config.public_node = origin_of("public_node");
-    config.hosting = origin_of("hosting");
+    std::istringstream urls(line_of("public_node"));
+    for (std::string url; std::getline(urls >> std::ws, url, ',');)
+      config.public_nodes.push_back(origin_of(url, "public_node"));
+    config.hosting = origin_of(line_of("hosting"), "hosting");
     read_identity(config);
     read_bank_accounts(config);
     read_mail(config.mail);
@@ -117,8 +120,7 @@ class PortalConfigReader : service::ConfigReader {
     return text;
   }
 
-  std::string origin_of(const std::string& key) {
-    const std::string url = line_of(key);
+  std::string origin_of(const std::string& url, const std::string& key) {
     const auto origin = url.empty() ? url : node::secure_origin(url);
     if (!origin) fault(origin.error().detail, key);
     return origin ? *origin : "";

@@ -23,8 +23,8 @@ struct MailConfig {
 };
 
 struct Config : service::Config {
-  std::string public_node;  // an origin; empty for the first node
-  std::string hosting;      // the origin of a connector; may be empty
+  std::vector<std::string> public_nodes;  // origins; links name the first
+  std::string hosting;                    // the origin of a connector; may be empty
   bool has_site = false;
   std::string site_scheme;
   std::string name, name_en, logo_file, invitation, invitation_en;

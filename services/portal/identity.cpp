@@ -48,7 +48,8 @@ Result<std::vector<node::Route>> identity_routes(Site& site, const std::string& 
   boost::json::object identity{
       {"operator", site.oid},
       {"chain_id", crypto::to_hex(site.chain_id.view())},
-      {"node", config.public_node},
+      {"node", config.public_nodes.front()},
+      {"nodes", boost::json::value_from(config.public_nodes)},
       {"hosting", config.hosting},
       {"policy", policy},
       {"app_sha256", crypto::to_hex(crypto::sha256(app).view())},
@@ -63,7 +64,8 @@ Result<std::vector<node::Route>> identity_routes(Site& site, const std::string& 
       {"document_bytes", kDocumentBytesMax},
       {"licence_bytes", kLicenceBytesMax}};
   if (config.has_site) identity["site"].emplace_object()["scheme"] = config.site_scheme;
-  const std::string front_page = fmt::format("{}/#/join/{}", config.public_node, percent_encoded(site.oid));
+  const std::string front_page =
+      fmt::format("{}/#/join/{}", config.public_nodes.front(), percent_encoded(site.oid));
   std::vector routes{public_route(site, "/v1/portal", [&site, identity, policy_path] {
     boost::json::object view = identity;
     view["admits"] = site.is_exchange.load();

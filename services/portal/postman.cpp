@@ -67,7 +67,7 @@ Result<std::optional<Postman::Letter>> Postman::claim(const Lane& lane) {
     letter.is_code = party.starts_with(kCodeRecipient);
     if (!letter.is_code) letter.text = shown(letter.sender);
     const bool is_on_site = has_account(site_.config, sql, party.substr(party.find(':') + 1));
-    const std::string& pages_origin = is_on_site ? origin_ : site_.config.public_node;
+    const std::string& pages_origin = is_on_site ? origin_ : site_.config.public_nodes.front();
 
     // An applicant has no name. A node's pages cannot sign.
     if (const std::string name = text_in(row, "name"); !name.empty())

@@ -93,6 +93,9 @@ CREATE TABLE IF NOT EXISTS invoice_details (oid TEXT PRIMARY KEY, details TEXT N
 -- The position in the change feed up to which buyers have been notified.
 CREATE TABLE IF NOT EXISTS feed AS SELECT 'latest' AS position;
 
+-- The restarts and missing files of which members have been told.
+CREATE TABLE IF NOT EXISTS announced (event TEXT PRIMARY KEY) STRICT, WITHOUT ROWID;
+
 -- Whether the database's pages may contain copies of erased rows, as they do after release 0.4.0.
 CREATE TABLE IF NOT EXISTS rebuild AS SELECT 1 AS is_due;
 

@@ -13,6 +13,7 @@
 #include "services/common/jwt.h"
 #include "services/portal/account_routes.h"
 #include "services/portal/applications.h"
+#include "services/portal/backup.h"
 #include "services/portal/documents.h"
 #include "services/portal/identity.h"
 #include "services/portal/invoice_details.h"
@@ -188,6 +189,7 @@ Result<void> serve(const Config& config, const service::Launch& launch) {
   CIRCULA_TRY(const auto store, Store::open(config.store, {crypto::to_hex(chain_id.view()), own.oid}));
   CIRCULA_TRY([[maybe_unused]] const auto lock,
               ledger::DirectoryLock::take(ledger::system_disk(), config.store));
+  CIRCULA_TRY(claim_store(config.store));
   CIRCULA_TRY(store->remove_orphans());
   const bool is_exchange = std::ranges::count(own.kinds, "exchange") != 0;
   Site site{config,      chain_id, own.oid,

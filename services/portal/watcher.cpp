@@ -12,6 +12,7 @@
 #include "services/portal/buyer_news.h"
 #include "services/portal/devices.h"
 #include "services/portal/erasure.h"
+#include "services/portal/loss_news.h"
 #include "services/portal/mailed_codes.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
@@ -66,6 +67,8 @@ Result<void> Watcher::keep_house() {
   poll_voters(policy_source_);  // the portal hands its policy to new members
   CIRCULA_TRY(settle_applications(site_, nodes_));
   CIRCULA_TRY(settle_some_accounts(site_, nodes_));
+  CIRCULA_TRY(announce_restart(site_, nodes_));
+  CIRCULA_TRY(announce_missing_files(site_));
   return finish_erasures();
 }
 

@@ -10,9 +10,13 @@
 namespace circula::cli::portal {
 namespace {
 
-std::string site_element(const std::string& node, const std::string& policy, const std::string& origin) {
-  std::string content = boost::json::serialize(boost::json::object{
-      {"url", node}, {"policy", policy}, {"portals", boost::json::array(1, origin.c_str())}});
+std::string site_element(const std::vector<std::string>& nodes, const std::string& policy,
+                         const std::string& origin) {
+  std::string content =
+      boost::json::serialize(boost::json::object{{"url", nodes.front()},
+                                                 {"nodes", boost::json::value_from(nodes)},
+                                                 {"policy", policy},
+                                                 {"portals", boost::json::array(1, origin.c_str())}});
   for (const auto& [mark, entity] : {std::pair{"&", "&amp;"}, {"\"", "&quot;"}, {"<", "&lt;"}, {">", "&gt;"}})
     boost::replace_all(content, mark, entity);
   return R"(<meta name="circula-site" content=")" + content + "\">";
@@ -34,7 +38,7 @@ Result<void> add_web_pages(node::HttpOptions& options, const Config& config, con
       const auto policy = read_text(policy_path);
       boost::replace_first(
           *file, "</head>",
-          site_element(config.public_node, policy ? *policy : first_policy, request.origin) + "</head>");
+          site_element(config.public_nodes, policy ? *policy : first_policy, request.origin) + "</head>");
       return file;
     };
     auto page = node::answer_page(marked_files, request);

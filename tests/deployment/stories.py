@@ -111,7 +111,7 @@ def is_monitored(operator: Operator) -> None:
         reply = ask("http://127.0.0.1:9090/api/v1/query?query=up==1")
         return len(json_of(reply)["data"]["result"]) if reply.status == 200 else 0
 
-    wait_until("Prometheus scrapes 3 nodes, the portal and the connector", lambda: targets_up() == 5)
+    wait_until("Prometheus scrapes 3 nodes, the portal, the connector and their backups", lambda: targets_up() == 10)
     server.stop()
     assert ask(f"{SITE}/.well-known/circula/metrics", "guess").status == 401
     passed("Prometheus scrapes every service, and nobody else can")
@@ -135,7 +135,10 @@ def check_finds_faults(operator: Operator) -> None:
 def upload(operator: Operator, name: str) -> str:
     """Returns the document's URL."""
     token = Key(operator.files / ".circula/keys/cdo.pem").token(SITE)
-    return f"{SITE}/v1/documents/" + json_of(ask(f"{SITE}/v1/documents", token, name.encode(), Circula_File_Name=name))["digest"]
+    return (
+        f"{SITE}/v1/documents/"
+        + json_of(ask(f"{SITE}/v1/documents", token, name.encode(), Circula_File_Name=name))["digest"]
+    )
 
 
 def has_document(operator: Operator, url: str) -> bool:
@@ -156,12 +159,14 @@ def loses_a_host(operator: Operator, api_key: str) -> None:
     register(operator, "after-the-backup")
     in_browser(operator, "revoke")
     assert ask(ACCESS, api_key).status == 401
+    closures = "circula-backup restic connector dump --tag closures latest closures.log"
+    wait_until("the revocation has left the host", lambda: "closed" in world.machines["a"].run(closures, None))
     world.machines["a"].destroy()
     assert "has run before" in operator.install("a", expected=1)
     count = operator.follow(blocks_under("runbook.md", "Loss of a host")[0])
     assert count <= 5 and "hosts/b" not in operator.printed[0], "restarting a second voter would end the quorum"
     assert has_document(operator, earlier) and not has_document(operator, later)
-    assert ask(ACCESS, api_key).status == 200, "the manual says that a later revocation is lost"
+    assert ask(ACCESS, api_key).status == 401
     wait_until(
         "the ledger has lost nothing", lambda: "after-the-backup" in operator.run("circula find after-the-backup", None)
     )
@@ -181,10 +186,19 @@ def moves_the_portal(operator: Operator) -> None:
 
 
 def loses_every_host(operator: Operator) -> None:
+    for host in "abc":
+        operator.world.machines[host].run("systemctl stop circula-backup.timer")
     back_up(operator.world, "abc")
+    register(operator, "only-on-b")
+    wait_until(
+        "b has the record",
+        lambda: "only-on-b" in operator.run(f"circula find only-on-b --url https://node2.{DOMAIN}", None),
+    )
+    back_up(operator.world, "b")
     for host in "abc":
         operator.world.machines[host].destroy()
     operator.follow(blocks_under("runbook.md", "Loss of a host")[1][:1])
+    assert "host b " in operator.printed[0]
     operator.run("circula deploy replace exchange.toml a b c --backup chain --yes")
     for host in "abc":
         operator.install(host)
@@ -257,6 +271,7 @@ def one_host(world: World) -> None:
     operator.run("circula deploy write exchange.toml")
     assert "not ready" not in operator.install("a") and operator.json("status")["filing_number"] == "No. 1"
     kept, document = register(operator, "before-the-backup"), upload(operator, "kept")
+    world.machines["a"].run("systemctl stop circula-backup.timer")
     back_up(world, "a")
     lost = register(operator, "after-the-backup")
     world.machines["a"].destroy()

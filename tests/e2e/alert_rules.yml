@@ -139,3 +139,21 @@ tests:
           - {labels: '{alertname="CirculaPortalDiskLow", instance="e"}', value: 1}
           - {labels: '{alertname="CirculaPortalCertificateExpiring", instance="f"}', value: 1}
       - {expr: *firing, eval_time: 41m, exp_samples: []}
+
+  - name: a late backup, a host without a report and a certificate near its end
+    interval: 1m
+    input_series:
+      - {series: 'circula_host_backup_began_seconds{instance="fine"}', values: 0+60x30}
+      - {series: 'circula_host_backup_age_max_seconds{instance="fine"}', values: 300x30}
+      - {series: 'circula_host_certificate_end_seconds{instance="fine"}', values: 1296000x30}
+      - {series: 'circula_host_backup_began_seconds{instance="late"}', values: 0x30}
+      - {series: 'circula_host_backup_age_max_seconds{instance="late"}', values: 300x30}
+      - {series: 'circula_host_certificate_end_seconds{instance="late"}', values: 864000x30}
+      - {series: 'up{job="circula-host", instance="silent"}', values: 0x30}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="CirculaBackupLate", instance="late"}', value: 1}
+          - {labels: '{alertname="CirculaBackupLate", instance="silent"}', value: 1}
+          - {labels: '{alertname="CirculaHostCertificateExpiring", instance="late"}', value: 1}

@@ -149,6 +149,12 @@ def drill(directory, foreign):
     assert "circula restore" in cluster.at(1, "node", "run", expected=20)
     with cluster.running(LEARNER):
         cluster.at(LEARNER, "backup", latest)
+        damaged = shutil.copytree(latest, directory / "damaged")
+        whole = (latest / "chain.export").read_bytes()
+        (damaged / "chain.export").write_bytes(whole.replace(b"First name", b"Wrong name"))
+        for number, earlier in enumerate([older, damaged, foreign, directory / "absent"]):
+            cluster.at(LEARNER, "backup", directory / f"reusing-{number}", "--reuse", earlier)
+            assert (directory / f"reusing-{number}/chain.export").read_bytes() == whole, earlier
     refuses_bad_backups(cluster, latest, older, foreign)
 
     # No voter is left to contradict them, so only the restore itself keeps them from forming a majority.

@@ -3,6 +3,7 @@ import json
 import os
 import shutil
 import signal
+import subprocess
 import tempfile
 from pathlib import Path
 
@@ -13,11 +14,13 @@ UNAVAILABLE, UNTRUSTED = 6, 7
 
 
 class Chain:
-    def __init__(self, directory, learners=0):
+    def __init__(self, directory, learners=0, voters=1):
         self.directory = directory
         self.net = directory / "net"
         self.config = "--config", self.net / "1/node.toml"
-        self.up("--voters", 1, "--learners", learners, "--clock", "scripted", "--time", "2027-03-01T09:00:00+08:00")
+        self.up(
+            "--voters", voters, "--learners", learners, "--clock", "scripted", "--time", "2027-03-01T09:00:00+08:00"
+        )
         self.nodes = json.loads((self.net / "cluster.json").read_text())["nodes"]
 
     def __enter__(self):
@@ -68,6 +71,12 @@ def a_restart_from_a_backup_stops_reading_until_it_is_accepted(directory):
         chain.run("exchange-a", "key", "new", "second")
         chain.run("exchange-a", "submit", "key", "add", "second", "-y")
         chain.prove("buyer")
+        chain.run(
+            "bank",
+            *"submit funds-in @buyer --exchange @exchange-a --amount 100.00 --reference D-1 --value-date 2027-03-01 -y".split(),
+        )
+        chain.run("buyer", *"submit payout order --amount 100.00 --account 4711 --exchange @exchange-a -y".split())
+        last = json.loads(chain.run("exchange-a", "status", "--json"))["executed_height"]
         chain.run("exchange-a", "backup", backup, *chain.config)
         for title in ("Roads", "Rails", "Ports"):
             lost = chain.register(title)
@@ -99,6 +108,32 @@ def a_restart_from_a_backup_stops_reading_until_it_is_accepted(directory):
         chain.prove("buyer", expected=UNTRUSTED)
         assert "VERIFIED" in chain.run("provider", "verify", lost["receipt"]), "saved files verify at any age"
 
+        def bank_tasks():
+            subjects = json.loads(chain.run("bank", "tasks", "--json"))["subjects"]
+            return {task["action"]: "blocked" in task for one in subjects for task in one["tasks"]}
+
+        chain.run("bank", "policy", "renew", "--recovery", plan)
+        assert f"records after block {last} " in chain.run("bank", "status")
+        assert bank_tasks() == {"pay": True, "reconcile_restart": False}, bank_tasks()
+        chain.down()
+        config = chain.config[1]
+        config.write_text(f"reconciled_restart = {int(last) + 1}\n{config.read_text()}")
+        chain.up()
+        assert bank_tasks() == {"pay": False}, bank_tasks()
+
+
+def a_command_leaves_a_stalled_node(directory):
+    with Chain(directory, voters=3) as chain:
+        stalled, urls = int((chain.net / "1/node.pid").read_text()), ",".join(map(chain.url, (1, 2, 3)))
+        os.kill(stalled, signal.SIGSTOP)
+        try:
+            eventually("the others have a quorum", lambda: all(is_ready(one["http_port"]) for one in chain.nodes[1:]))
+            # A request's own limit is 70 seconds.
+            command = [circula, "proof", "config/chain", "--url", urls, "--home", chain.net / "homes/buyer"]
+            subprocess.run(command, check=True, timeout=60, stdout=subprocess.DEVNULL)
+        finally:
+            os.kill(stalled, signal.SIGCONT)
+
 
 def a_voter_that_signs_a_second_history_is_refused(directory):
     with Chain(directory) as chain:
@@ -123,6 +158,7 @@ scratch.mkdir(exist_ok=True)
 for story in (
     a_node_without_a_quorum_gives_old_state_only_on_request,
     a_restart_from_a_backup_stops_reading_until_it_is_accepted,
+    a_command_leaves_a_stalled_node,
     a_voter_that_signs_a_second_history_is_refused,
 ):
     with tempfile.TemporaryDirectory(dir=scratch, prefix="current-") as name:

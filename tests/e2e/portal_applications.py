@@ -247,6 +247,7 @@ class Identity(PortalTest):
                 "operator": oid,
                 "chain_id": self.seller.chain_id,
                 "node": "https://ledger.example.org",
+                "nodes": ["https://ledger.example.org"],
                 "hosting": "https://data.example.org",
                 "policy": (self.market.net / "policy.txt").read_text(),
                 "app_sha256": sha256(application),
@@ -260,6 +261,7 @@ class Identity(PortalTest):
                 "upload_headers": True,
                 "document_bytes": 20 << 20,
                 "licence_bytes": 5 << 20,
+                "upload_headers": True,
             },
         )
         self.assertEqual(self.portal.stranger.get("/").headers["Location"], f"https://ledger.example.org/#/join/{oid}")

@@ -30,6 +30,7 @@ class Proxy(PortalTest):
         self.portal.start()
         site = replaced(
             "error_log /var/log/nginx/error.log;\n" + SITE.read_text(),
+            ("listen [::]:443 ssl;", ""),
             ("listen 443", f"listen 127.0.0.1:{self.port}"),
             ("/etc/letsencrypt/live/portal.example.org/fullchain.pem", self.certificate),
             ("/etc/letsencrypt/live/portal.example.org/privkey.pem", key),

@@ -116,7 +116,7 @@ class Pages(SiteTest):
         identity = stranger.get("/v1/portal").json
         for page in pages:
             wanted = {"url": identity["node"], "policy": identity["policy"], "portals": [self.portal.origin]}
-            self.assertEqual(page_settings(page.body), wanted)
+            self.assertEqual(page_settings(page.body), wanted | {"nodes": identity["nodes"]})
             self.assertIn("https: http://127.0.0.1:* http://localhost:*;", page.headers["Content-Security-Policy"])
             self.assertIsNone(page.headers["Strict-Transport-Security"])
         self.assertEqual(stranger.ask("GET", "/", If_None_Match=pages[0].headers["ETag"]).status, 304)

@@ -179,13 +179,26 @@ class Durability(MailTest):
         copy(self.portal, "backup", changed, unreadable)
         self.assertCountEqual(os.listdir(backup / "files"), [intact, lost])
         (backup / "files" / lost).unlink()
-        copy(restored := self.new_portal(), "restore", changed, unreadable, lost)
+        restored = self.new_portal()
+        for _ in "first", "another backup":
+            copy(restored, "restore", changed, unreadable, lost)
         restored.start()
+        self.assertTrue(restored.refuses("restore", backup))
         buyer = restored.member("buyer")
         self.assertEqual((buyer.download(intact).body, len(buyer.thread(thread)["messages"])), (b"0", 1))
         self.assert_outcomes(
             (buyer.download(lost), "E_UNAVAILABLE"), (buyer.upload(b"3"), "201"), (buyer.download(lost), "200")
         )
+
+    def test_a_backup_links_the_documents_of_an_earlier_one(self) -> None:
+        self.portal.start()
+        first, second = self.seller.folder(), self.seller.folder()
+        old = self.buyer.upload(b"old").json["digest"]
+        self.portal.command("backup", first)
+        new = self.buyer.upload(b"new").json["digest"]
+        self.portal.command("backup", second, "--reuse", first)
+        self.assertTrue((first / "files" / old).samefile(second / "files" / old))
+        self.assertEqual((second / "files" / new).read_bytes(), b"new")
 
     def test_it_is_not_ready_without_its_store(self) -> None:
         def await_readiness(status: int) -> None:

@@ -120,7 +120,7 @@ def check_rules(server: Prometheus) -> None:
     rules = [rule for group in server.get("rules", {})["groups"] for rule in group["rules"]]
     for rule in rules:
         assert rule["health"] != "err", rule
-        for selector in re.findall(r"circula_(?!finding|connector|portal)\w+(?:{.*?})?", rule["query"]):
+        for selector in re.findall(r"circula_(?!finding|connector|portal|host)\w+(?:{.*?})?", rule["query"]):
             server.wait_for(selector)
 
 

@@ -95,6 +95,7 @@ def main():
     with one_node() as node:
         trusted, key = make_certificate(node.directory, "proxy", "localhost")
         client = Client(node, free_port(), trusted)
+        site = replaced(site, ("listen [::]:443 ssl;", ""))
         site = replaced(site, ("listen 443", f"listen 127.0.0.1:{client.port}"),
                         ("/etc/letsencrypt/live/ledger.example.org/fullchain.pem", trusted),
                         ("/etc/letsencrypt/live/ledger.example.org/privkey.pem", key),

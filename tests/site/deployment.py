@@ -41,8 +41,14 @@ class Deployment:
     def start_proxy(self, name: str, number: int, site: str) -> str:
         """Returns its origin. Process ids, from which HOST derives, have 22 bits."""
         host = str(ipaddress.ip_address(HOST) + (number << 22))
-        certificates = f"/etc/letsencrypt/live/{name}.example.org", self.machine.authority.issue(name, host)[0].parent
-        site = replaced(site, ("listen 443", f"listen {host}:9443"), certificates, ("127.0.0.1:", f"{HOST}:"))
+        certificates = (f"/etc/letsencrypt/live/{name}.example.org", self.machine.authority.issue(name, host)[0].parent)
+        site = replaced(
+            site,
+            ("listen [::]:443 ssl;", ""),
+            ("listen 443", f"listen {host}:9443"),
+            certificates,
+            ("127.0.0.1:", f"{HOST}:"),
+        )
         Nginx(self.machine, f"{name}-proxy", site)
         return f"https://{host}:9443"
 

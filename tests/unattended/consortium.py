@@ -48,6 +48,7 @@ class Node(Process):
         if number == PROXIED_NODE:
             site = replaced(
                 NODE_PROXY,
+                ("listen [::]:443 ssl;", ""),
                 ("listen 443", f"listen {address}"),
                 ("/etc/letsencrypt/live/ledger.example.org", machine.authority.directory / name),
                 ("127.0.0.1:8400", f"{HOST}:8402"),

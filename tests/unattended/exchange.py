@@ -70,6 +70,7 @@ class Exchange(Party):
         site = site.replace(
             f"/etc/circula/tls/{address}", str(certificates or self.written / f"hosts/{host}/tls/{address}")
         )
+        site = site.replace("listen [::]", "# listen [::]")
         site = site.replace("    listen ", f"    listen {address}:").replace("127.0.0.1:", f"{address}:")
         return Nginx(self.machine, f"{host}-{service}-proxy", site)
 

@@ -2,7 +2,8 @@
 
 import { checkAmounts, LedgerError, type LedgerNode, NodeProblem, NotCurrent, request } from "circula";
 import type { ProblemDetails } from "./api_types.ts";
-import { nodeUrl, pinnedChainId } from "./connection.ts";
+import { nodeUrl, nodeUrls, pinnedChainId } from "./connection.ts";
+import { throughReadyNode } from "./failover.ts";
 import { allowsStale, noteResponse } from "./page_currency.ts";
 import { expireSession, renewSession, sessionToken } from "./session.ts";
 
@@ -43,7 +44,11 @@ export function nodeAt(url: string, chainId: string | undefined): LedgerNode {
 
 /** For submissions, which need no session and must not fail when one expires. */
 export function anonymousNode(signal?: AbortSignal): LedgerNode {
-  return { ...nodeAt(nodeUrl(), pinnedChainId()), ...(signal && { signal }) };
+  return {
+    ...nodeAt(nodeUrl(), pinnedChainId()),
+    ...(signal && { signal }),
+    ...(nodeUrls().length > 1 && { route: throughReadyNode }),
+  };
 }
 
 /** Call it for each operation: the token changes when the session is renewed. */

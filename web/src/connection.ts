@@ -11,6 +11,8 @@ export const isSigningApp = import.meta.env.MODE === "app";
 export interface Connection {
   /** An origin, such as "https://ledger.example.org". */
   readonly url: string;
+  /** The origins of all nodes that can take its place. */
+  readonly nodes?: readonly string[];
   readonly policy: string;
   /** Origins. They receive documents, so the node cannot add any after setup. */
   readonly portals: readonly string[];
@@ -37,7 +39,22 @@ export const connection = () => pinned;
 
 export const pinnedChainId = () => pinned && chainIdIn(pinned.policy);
 
-export const nodeUrl = () => pinned?.url ?? location.origin;
+export const nodeUrls = () => [...new Set([pinned?.url ?? location.origin, ...(pinned?.nodes ?? [])])];
+
+// A site's tabs share their session, which is valid on one node.
+const nodeItem = "circula-node";
+let chosenNode: string | undefined;
+
+export function nodeUrl(): string {
+  const [first = "", ...others] = nodeUrls();
+  const chosen = isSite && others.length > 0 ? localStorage.getItem(nodeItem) : chosenNode;
+  return others.find((url) => url === chosen) ?? first;
+}
+
+export function chooseNode(url: string): void {
+  if (isSite) localStorage.setItem(nodeItem, url);
+  else chosenNode = url;
+}
 
 export const portalUrls = (status: Status | undefined) => [
   ...new Set([...(pinned?.portals ?? []), ...(isSigningApp ? [] : (status?.portals ?? []))]),
@@ -103,9 +120,11 @@ function siteConnection(): Connection | undefined {
 
 function parsedConnection(text: string): Connection | undefined {
   try {
-    const { url, policy, portals = [] } = JSON.parse(text);
-    const areOrigins = [url, ...portals].every((origin) => new URL(origin).origin === origin);
-    return areOrigins && chainIdIn(policy) ? { url, policy, portals } : undefined;
+    const { url, nodes, policy, portals = [] } = JSON.parse(text);
+    const areOrigins = [url, ...(nodes ?? []), ...portals].every(
+      (origin) => new URL(origin).origin === origin,
+    );
+    return areOrigins && chainIdIn(policy) ? { url, ...(nodes && { nodes }), policy, portals } : undefined;
   } catch {
     return undefined; // setup replaces missing or damaged settings
   }

@@ -63,6 +63,7 @@ const pageActions = [
   "review_shares",
   "review_purchases",
   "propose_holidays",
+  "reconcile_restart",
   "dispute_rejection",
 ];
 

@@ -160,7 +160,7 @@ TEST_F(Deciding, begins_with_a_sentence_on_what_changes) {
            {"release arbitrator", "Remove " + named("arbitrator") + " from the consortium\n"},
            {"release @registrar --successor registrar-2",
             "Remove " + named("registrar") + " from the consortium. " + named("registrar-2") +
-                " takes over its members, titles and applications\n"},
+                " takes over the duties that it gives up\n"},
        }) {
     const std::string text = flat(told("exchange", "decide " + typed + " --dry-run"));
     EXPECT_TRUE(text.starts_with(sentence)) << typed << ": " << text;
@@ -329,8 +329,7 @@ TEST_F(Deciding, has_those_among_the_signers_who_get_duties) {
   EXPECT_EQ(text.find("cannot issue certificates"), std::string::npos) << "it is no registrar any more";
   EXPECT_NE(told("exchange", "decide standing registrar --registrar-code '' --dry-run").find("cannot issue"),
             std::string::npos);
-  EXPECT_NE(text.find(named("registrar-2") + " takes over its members, titles and applications"),
-            std::string::npos)
+  EXPECT_NE(text.find(named("registrar-2") + " takes over the duties that it gives up"), std::string::npos)
       << text;
 }
 

@@ -21,6 +21,7 @@ export const words = inBothLanguages(
     signInToBuy: "Sign in to buy",
     orderInstead: "Place an order instead",
     needsOrder: "The standing offer does not cover this purchase. The seller can still accept an order.",
+    lacksFiles: "This product cannot be bought until its seller uploads its files to the exchange.",
     noOffer: "This listing has no standing offer, so nothing was bought. You can place an order.",
     changed: "The offer has changed, so nothing was bought",
     priceChanged: (before: string, now: string) =>
@@ -156,6 +157,7 @@ export const words = inBothLanguages(
     signInToBuy: "登录后购买",
     orderInstead: "改为下单",
     needsOrder: "公开要约不适用于本次购买。您仍可下单，由卖方决定是否接受。",
+    lacksFiles: "卖方将文件上传至数据交易机构之前，此产品暂不可购买。",
     noOffer: "此挂牌目前没有公开要约，本次未成交。您可以改为下单。",
     changed: "要约已变更，本次未成交",
     priceChanged: (before, now) => `单价已由${before}调整为${now}，请重新核对。`,

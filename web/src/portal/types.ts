@@ -10,6 +10,8 @@ export interface PortalIdentity {
   readonly operator: string;
   readonly chain_id: string;
   readonly node: string;
+  /** Including `node`. Absent in 0.5.0. */
+  readonly nodes?: readonly string[];
   readonly policy: string;
   readonly app_sha256: string;
   readonly name: Readonly<Record<Language, string>>;

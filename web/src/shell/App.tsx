@@ -1,6 +1,8 @@
 import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type PageProps, to, useAddress } from "../address.ts";
+import { ask } from "../api.ts";
+import type { Status } from "../api_types.ts";
 import { BareShell } from "../components/BareShell.tsx";
 import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
@@ -8,6 +10,7 @@ import { lazy } from "../components/lazy.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
 import { publicLink } from "../connection.ts";
 import { language } from "../language.ts";
+import { useLoaded } from "../loaded.ts";
 import { homeOf, ledgerLinks } from "../navigation.ts";
 import { dismissFailure, useCurrency, watchOpening } from "../page_currency.ts";
 import { Header } from "./Header.tsx";
@@ -17,6 +20,7 @@ import { pages } from "./pages.ts";
 import { useWho } from "./use_who.ts";
 import { words } from "./words.ts";
 
+const Restart = lazy(() => import("./restart/Restart.tsx"), { isQuiet: true });
 const loadNotices = () => import("./not_current/NotCurrent.tsx");
 const NotCurrent = lazy(async () => ({ default: (await loadNotices()).NotCurrent }));
 const OldState = lazy(async () => ({ default: (await loadNotices()).OldState }));
@@ -35,6 +39,9 @@ export function App() {
   const page = usePage(isKnown || route === address.page ? route : undefined);
   const place = [address.page, ...address.path].join("/");
   const reload = () => setReloads(reloads + 1);
+  const { value: status } = useLoaded((signal) => ask<Status>("/v1/status", { signal }), [], {
+    everyMs: 10_000,
+  });
   const { failure, showsOldState } = usePageCurrency(route, reloads);
 
   // A new page begins at its top, for eyes and for screen readers; the first one does so by itself.
@@ -63,6 +70,7 @@ export function App() {
       </button>
       <Header who={who} route={route} redraw={() => setSpoken(language())} reload={reload} />
       <Outage who={who} route={route} />
+      {status?.restart?.recent && <Restart restart={status.restart} />}
       {failure && (
         <main class="stack">
           <NotCurrent failure={failure} reload={reload} />
@@ -87,7 +95,7 @@ export function App() {
           ))}
           <a href={to("help")}>{words().help}</a>
         </nav>
-        <LedgerLine />
+        <LedgerLine status={status} />
         <div class="print-only">{publicLink(location.hash)}</div>
       </footer>
     </div>

@@ -1,16 +1,9 @@
 import { count } from "../amount.ts";
-import { ask } from "../api.ts";
 import type { Status } from "../api_types.ts";
-import { useLoaded } from "../loaded.ts";
 import { moment } from "../time.ts";
 import { words } from "./words.ts";
 
-const everyMs = 10_000;
-
-export function LedgerLine() {
-  const { value: status } = useLoaded((signal) => ask<Status>("/v1/status", { signal }), [], {
-    everyMs,
-  });
+export function LedgerLine({ status }: { status: Status | undefined }) {
   const say = words();
   if (!status) return null;
   return (

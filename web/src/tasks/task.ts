@@ -61,6 +61,7 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
     ...(next.action === "confirm_payees" && { href: to("sell", fields.product ?? "", { stage: "split" }) }),
     ...(next.action === "review_shares" && { href: subjectAddress(subject.id) }),
     ...(next.action === "review_purchases" && { href: to("organisation", fields.buyer ?? "") }),
+    ...(next.action === "reconcile_restart" && { href: to("month") }),
     ...(next.action === "propose_holidays" && { href: to("new", "Resolution.propose") }),
     ...(next.action === "dispute_rejection" && {
       href: to("deal", subject.id, "open", String(next.milestone)),

@@ -11,7 +11,7 @@ import {
   restartFromBackup,
 } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, slowMachineMs, startBrowser, waitMs } from "../browser.ts";
-import { connectApp } from "./people.ts";
+import { connectApp, submitKeys } from "./people.ts";
 
 describe.skipIf(!program || !chromiumPath)(
   "a proven page (needs CIRCULA_BIN and chromium)",
@@ -105,6 +105,46 @@ describe.skipIf(!program || !chromiumPath)(
         await page.getByLabel("has confirmed the restart").check();
         await accept.click();
         await matches(page);
+        await page.getByText(/^Records after block \d+ .* may be lost/).waitFor();
+      }
+    });
+
+    test("goes on through another node, with its session, when its node stalls or stops", async () => {
+      const { market, address } = start("--voters", "3");
+      const nodes = market.url.split(",");
+      const policy = readFileSync(join(market.directory, "policy.txt"), "utf8");
+      const entered = JSON.stringify({ url: nodes[0], nodes, policy, portals: [] });
+      const app = await open(inject("app"));
+      await app.evaluate((text) => {
+        localStorage.setItem("circula-connection", text);
+        history.replaceState({ enteredConnection: text }, "", "#/sign-in");
+      }, entered);
+      await app.reload();
+      await submitKeys(app, [join(market.directory, "homes/provider/keys/officer.pem")]);
+      await app.waitForURL((url) => !url.hash.startsWith("#/sign-in"));
+
+      const signedInAt = (port?: string) =>
+        app.waitForResponse(
+          (one) => one.url().endsWith("/v1/session") && one.ok() && new URL(one.url()).port !== port,
+        );
+      const pidOf = (node: number) =>
+        Number(readFileSync(join(market.directory, `${node}/node.pid`), "utf8").split(" ")[0]);
+      const ports = nodes.map((url) => new URL(url).port);
+      let [node, stalled] = [1, 0];
+      for (const signal of ["SIGSTOP", "SIGKILL"]) {
+        const moved = signedInAt(ports[node - 1]);
+        process.kill(pidOf(node), signal);
+        if (signal === "SIGSTOP") stalled = pidOf(node);
+        try {
+          await app.evaluate(
+            (hash) => location.assign(hash),
+            signal === "SIGSTOP" ? address : `#/organisation/${market.oid("buyer")}`,
+          );
+          node = ports.indexOf(new URL((await moved).url()).port) + 1;
+          await matches(app);
+        } finally {
+          process.kill(stalled, "SIGCONT");
+        }
       }
     });
   },

@@ -1,4 +1,4 @@
-// Asks a node by its HTTP API. A request is repeated only with a renewed session, or if it is a read that got 429.
+// Asks a node by its HTTP API. A request is repeated only by `route`, with a renewed session, or if it is a read that got 429.
 // After any other failure the caller decides whether to send the request again.
 import type { Code } from "../values/problem.ts";
 import { LedgerError } from "../values/problem.ts";
@@ -17,6 +17,8 @@ export interface LedgerNode {
   reopen?: (other: LedgerNode) => Promise<LedgerNode>;
   /** The nodes given to connect(). A proven read tries them in turn, and replaces `url` with the one that is current. */
   urls?: readonly string[];
+  /** Sends each request. It may change `url` and send it again, and may abort it by a signal of its own. */
+  route?: (node: LedgerNode, send: (signal?: AbortSignal) => Promise<Response>) => Promise<Response>;
   /** Accepts proofs of old state, which no quorum has confirmed. */
   allowStale?: boolean;
   /** Stores each chain's newest checkpoint. By default, it lasts until the process ends. */
@@ -119,7 +121,7 @@ async function requestOnce(node: LedgerNode, path: string, question: Question): 
   headers.set("Accept", "application/json, */*");
   if (node.token) headers.set("Authorization", `Bearer ${node.token}`);
   if (body) headers.set("Content-Type", bytes ? "application/octet-stream" : "application/json");
-  const response = await reached(node, () =>
+  const send = (signal = node.signal) =>
     fetchWithRetries(new URL(path, node.url), {
       method: method ?? "GET",
       body: bytes ?? (body ? JSON.stringify(body) : null),
@@ -128,9 +130,9 @@ async function requestOnce(node: LedgerNode, path: string, question: Question): 
       cache: "no-store",
       ...node.fetchOptions,
       headers,
-      signal: node.signal ?? null,
-    }),
-  );
+      signal: signal ?? null,
+    });
+  const response = await reached(node, () => (node.route ? node.route(node, send) : send()));
   if (response.ok) return response;
   const text = await reached(node, () => boundedText(response));
   const fault = problemIn(text) ?? unexpected(node, `${path} with status ${response.status}`);

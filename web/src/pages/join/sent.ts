@@ -1,8 +1,8 @@
 // A reload discards an applicant's keys. Only the name of their backup file is stored, to lead back to the application.
 
-import { nodeUrl } from "../../connection.ts";
+import { nodeUrls } from "../../connection.ts";
 
-const item = () => `circula-application ${nodeUrl()}`;
+const item = () => `circula-application ${nodeUrls()[0]}`;
 
 export const sentBackup = () => localStorage.getItem(item());
 

@@ -37,8 +37,8 @@ import { useCalculator } from "./use_calculator.tsx";
 
 const Assessments = lazy(() => import("../../ledger/assessments/TitleAssessments.tsx"));
 
-const canOrder = ({ status, restriction, obstacle }: ProductPage) =>
-  status === "listed" && !restriction && !obstacle;
+const canOrder = ({ status, restriction, obstacle, lacksFiles }: ProductPage) =>
+  status === "listed" && !restriction && !obstacle && !lacksFiles;
 
 /** The product page, at "…/order" its order form, and at "…/buy" a purchase under its standing offer. */
 export default function Listing({ path: [id = "", step], who }: PageProps) {
@@ -140,6 +140,11 @@ function Product({ page, reader, lacksOffer }: ProductProps) {
       {status !== "listed" && (
         <Banner tone="inactive" actions={alternatives}>
           {status === "upcoming" ? say.notStarted : say.closed}
+        </Banner>
+      )}
+      {status === "listed" && page.lacksFiles && (
+        <Banner tone="inactive" actions={alternatives}>
+          {say.lacksFiles}
         </Banner>
       )}
       {status === "listed" && !restriction && obstacle && (

@@ -70,12 +70,24 @@ export async function connectThroughPortal(
   const mismatch = new InputError("address", say.portalMismatch(portal.node));
   if (!isUsableOrigin(portal.node)) throw new InputError("address", say.portalNodeUnusable(portal.node));
   if (chainIdIn(portal.policy) !== portal.chain_id) throw mismatch;
-  const { url, portals } = await connectToNode(portal.node, portal.policy).catch((fault) => {
-    throw fault instanceof InputError && fault.field === "policy" ? mismatch : fault;
-  });
+  const nodes = [...new Set([portal.node, ...(portal.nodes ?? []).filter(isUsableOrigin)])];
+  const { url, portals } = await Promise.any(nodes.map((one) => connectToNode(one, portal.policy))).catch(
+    ({ errors: [fault] }) => {
+      throw fault instanceof InputError && fault.field === "policy" ? mismatch : fault;
+    },
+  );
   const policy = chosenPolicy ?? (await policyProvenBy(url, portal.policy));
-  if (!policy) throw mismatch;
-  return { url, policy, portals: [...new Set([portal.url, ...portals])] };
+  if (!policy) {
+    // The genesis cannot prove who may restart the chain.
+    const { restart } = await ask<Status>(nodeFor(url, portal.policy), "/v1/status");
+    throw restart ? new InputError("policy", say.needsPolicyAfterRestart) : mismatch;
+  }
+  return {
+    url: portal.node,
+    ...(nodes.length > 1 && { nodes }),
+    policy,
+    portals: [...new Set([portal.url, ...portals])],
+  };
 }
 
 /** A policy names its chain only in a comment, so its fingerprint means nothing until the genesis confirms its keys. */

@@ -20,6 +20,8 @@ export const words = inBothLanguages(
       `No portal responds at ${url}. Check the address. If it is a node's address, open it in a browser: its sign-in page shows the portal's address to enter here. Without a portal, also choose policy.txt below.`,
     portalMismatch: (node: string) =>
       `The portal's node, ${node}, does not confirm the portal's ledger and trust policy. Contact the exchange.`,
+    needsPolicyAfterRestart:
+      "The ledger was restarted, so its address alone proves nothing. Ask the exchange for its current policy.txt, and choose it here.",
     portalNodeUnusable: (node: string) =>
       `The portal names the node ${node}, which is not an https:// address. Contact the exchange.`,
     account: "Site account",
@@ -67,6 +69,8 @@ export const words = inBothLanguages(
     noPortal: (url) =>
       `${url} 上没有门户响应。请核对地址。如为节点地址，请用浏览器打开，其登录页面会显示应在此输入的门户地址；没有门户的，还需在下方选择 policy.txt。`,
     portalMismatch: (node) => `门户的账本和信任策略未得到其节点 ${node} 的确认。请联系数据交易机构。`,
+    needsPolicyAfterRestart:
+      "账本曾经重启，仅凭地址无法验证。请向数据交易机构索取最新的 policy.txt，并在此选择。",
     portalNodeUnusable: (node) => `门户指定的节点 ${node} 不是 https:// 地址。请联系数据交易机构。`,
     account: "网站账号",
     notices: "通知",
