@@ -153,7 +153,9 @@ class Deals(ConnectorTest):
         entering = "catalogue enter --code CA-1 --name Marriages --attribute unconditional --modes file,api --grade 2"
         entry = self.market.submit("department", *entering.split(), "--personal", "none")
         self.market.submit("regulator", "catalogue", "publish", entry)
-        asking = f"share request {entry} --purposes benefits --scenario Checks --modes file --through 2026-12-31 --basis"
+        asking = (
+            f"share request {entry} --purposes benefits --scenario Checks --modes file --through 2026-12-31 --basis"
+        )
         request = self.market.submit("tax-authority", *asking.split(), paper)
         self.connector = self.new_connector(owner="department")
         self.connector.configure(api_setting(entry))

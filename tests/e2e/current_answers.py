@@ -71,10 +71,8 @@ def a_restart_from_a_backup_stops_reading_until_it_is_accepted(directory):
         chain.run("exchange-a", "key", "new", "second")
         chain.run("exchange-a", "submit", "key", "add", "second", "-y")
         chain.prove("buyer")
-        chain.run(
-            "bank",
-            *"submit funds-in @buyer --exchange @exchange-a --amount 100.00 --reference D-1 --value-date 2027-03-01 -y".split(),
-        )
+        deposit = "@buyer --exchange @exchange-a --amount 100.00 --reference D-1 --value-date 2027-03-01"
+        chain.run("bank", "submit", "funds-in", *deposit.split(), "-y")
         chain.run("buyer", *"submit payout order --amount 100.00 --account 4711 --exchange @exchange-a -y".split())
         last = json.loads(chain.run("exchange-a", "status", "--json"))["executed_height"]
         chain.run("exchange-a", "backup", backup, *chain.config)

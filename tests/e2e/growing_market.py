@@ -101,7 +101,16 @@ class GrowingMarket(Market):
     def contract(self, listing, buyer):
         order = self.submit(buyer, "order", "place", listing, "--purpose", "research", "--through", "2029-12-31")
         self.submit("provider", "order", "accept", order)
-        terms = ["--acts", "derive", "--through", "2029-12-31", "--instalment", "1000.00@2028-12-31", "--acceptance-days", 5]
+        terms = [
+            "--acts",
+            "derive",
+            "--through",
+            "2029-12-31",
+            "--instalment",
+            "1000.00@2028-12-31",
+            "--acceptance-days",
+            5,
+        ]
         papers = ["--forum", "@arbitrator", "--text", self.file("contract")]
         return self.agree(["provider", buyer, "exchange-a"], "contract", "sign", order, *terms, *papers)
 

@@ -169,9 +169,8 @@ class Causes(MailTest):
     def test_the_duty_of_an_admitted_member_after_a_recall(self) -> None:
         who, asset = self.seller.new_member(), self.seller.asset()
         mailbox = self.subscribe(self.portal.member(who))
-        grant = (
-            f"licence grant {asset} --licensee {self.seller.oid(who)} --acts query --purposes research --through 2026-12-31"
-        )
+        terms = "--acts query --purposes research --through 2026-12-31"
+        grant = f"licence grant {asset} --licensee {self.seller.oid(who)} {terms}"
         licence = self.seller.sign_and_submit(self.seller.draft("provider", grant), "provider", who)
         recall = self.seller.submit("regulator", f"recall {asset} --reason Unlawful --document", self.seller.document())
         self.assertIn("overdue", mailbox.wait(f"/#/tasks/{licence}/erase_after_recall/{recall}").text)

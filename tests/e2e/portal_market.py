@@ -197,7 +197,9 @@ class Caller:
 
     def upload(self, content: bytes | Path, name: str = "paper.pdf", **query: str) -> Response:
         """The parameter `for` is written `for_`."""
-        headers = {"Circula-File-Name": quote(name, safe="")} | ({"Circula-Salt": query.pop("salt")} if "salt" in query else {})
+        headers = {"Circula-File-Name": quote(name, safe="")} | (
+            {"Circula-Salt": query.pop("salt")} if "salt" in query else {}
+        )
         parameters = {key.rstrip("_"): value for key, value in query.items()}
         body = content.read_bytes() if isinstance(content, Path) else content
         return self.post(f"/v1/documents?{urlencode(parameters)}", body, **headers)

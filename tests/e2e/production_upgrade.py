@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Takes a production chain from 0.1.0 to the newest rules under load, as docs/operations/upgrades.md describes.
 
-All nodes stop for the new binary. Two voters and a learner miss the new rules. The argument is the shifted_clock library, which
-bridges the activation lead.
+All nodes stop for the new binary. Two voters and a learner miss the new rules.
+The argument is the shifted_clock library, which bridges the activation lead.
 """
 import contextlib
 import os

@@ -70,7 +70,9 @@ class Story(Sm2Member):
         self.act("submit key add cdo")
         order = self.act(f"submit order place {offer.listing} --purpose research --through 2026-12-31")["id"]
         members.submit("provider", f"order accept {order}")
-        terms = "--acts download --acceptance-days 5 --forum @arbitrator --through 2026-12-31 --instalment 100@2026-03-20"
+        terms = (
+            "--acts download --acceptance-days 5 --forum @arbitrator --through 2026-12-31 --instalment 100@2026-03-20"
+        )
         draft = members.draft("provider", f"contract sign {order} {terms} --signer {self.oid}:cdo --text", offer.terms)
         approval = members.request_signatures("provider", draft)
         self.act(f"approval give {approval}")

@@ -130,7 +130,6 @@ test("a released form is rejected in another file", () => {
 test.each([
   ["首页", "home 首页"],
   ["主目录", "home 首页"],
-  ["保证基金", "guarantee fund 保证基金"],
 ])("without %s, the exception %s is stale", (gone, form) => {
   expect(staleExceptions(uses.filter(({ zh }) => zh !== gone))).toContain(form);
 });

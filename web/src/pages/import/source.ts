@@ -112,10 +112,10 @@ export function readSources(
 
 function parse(kind: Kind, bytes: Uint8Array, options: TableOptions): Source[] {
   if (magicOf(bytes) === "\xd0\xcf\x11\xe0") throw new UnusableFile(words().xls);
+  if (magicOf(bytes) === "%PDF") throw new UnusableFile(words().unsupported);
   if (!isWorkbook(bytes)) {
     const { text } = decodedText(bytes, options.encoding);
-    if (/^\s*(<|%PDF|-----BEGIN)/.test(text) || text.includes("\0"))
-      throw new UnusableFile(words().unsupported);
+    if (/^\s*(<|-----BEGIN)/.test(text) || text.includes("\0")) throw new UnusableFile(words().unsupported);
     if (matches("json", text)) return [jsonSource(kind, text)];
   }
   const found = visibleSheets(readTables(bytes, options.encoding), options)
