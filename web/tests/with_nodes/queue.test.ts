@@ -412,6 +412,7 @@ describeChain(
       await requestPayout(seller, "100");
       for (const amount of ["200.00", "50.00"])
         submit("provider", `payout order --amount ${amount} --account main`);
+      advance("7d"); // a seller's first payout waits
       await completeTask(bank, "pay", respond("returned", { "Bank reference": "R-1" }), "50.00");
       await openBatch(bank, "pay", 2);
       for (const [amount, account] of [

@@ -48,7 +48,7 @@ describe.skipIf(!program || !chromiumPath)(
           "issue",
           id,
           "--through",
-          `${year}-01-01`,
+          `${year - 1}-12-31`,
           "--holders",
           "@provider=1000000",
         );
