@@ -9,6 +9,7 @@ export const status = {
   fingerprint: "3f1c-77aa-90d2",
   rehearsal: false,
   version: "0.6.0",
+  rules: { in_force: 1, known: 5 },
   voters: 4,
   voters_up: 4,
   finality_quorum: 3,
