@@ -50,7 +50,9 @@ describePages("a deal", (pages) => {
       page.waitForEvent("download"),
       page.locator(".side").getByRole("button", { name: "Download CSV" }).click(),
     ]);
-    expect(readFileSync(await download.path(), "utf8")).toContain('"Settled, part 1",2026-04-24,,6000.00');
+    expect(readFileSync(await download.path(), "utf8")).toContain(
+      "Settled (milestone 1),2026-04-24,,6000.00",
+    );
     expect(await barriers(page)).toEqual([]);
   });
 
