@@ -69,10 +69,10 @@ std::string detected_encoding(std::string_view bytes) {
   uchardet_handle_data(detector.get(), bytes.data(), bytes.size());
   uchardet_data_end(detector.get());
   const std::string guess = uchardet_get_charset(detector.get());
-  // It takes a few Chinese characters for any alphabet, but no Latin word has six accents in a row.
-  const auto is_high = [](char byte, bool) { return (byte & 0x80) != 0; };
+  // It takes a few Chinese characters for any alphabet, but no Latin word has four accents in a row.
+  const auto is_high = [](char byte, bool) { return static_cast<unsigned char>(byte) > 0xA0; };
   const bool is_latin =
-      matches("latin_encoding", guess) && std::ranges::search_n(bytes, 6, true, is_high).empty();
+      matches("latin_encoding", guess) && std::ranges::search_n(bytes, 4, true, is_high).empty();
   if (matches("other_asian_encoding", guess) || is_latin == convert_bytes(bytes, "gb18030").is_complete)
     throw Refusal("encoding");
   return is_latin ? "windows-1252" : "gb18030";

@@ -32,8 +32,13 @@ export function decodedText(bytes: Uint8Array, givenEncoding = ""): DecodedText 
   throw new Refusal("encoding_invalid", { row: unixLines(valid).split("\n").length }, encoding);
 }
 
+const isInHighPairs = (bytes: Uint8Array) =>
+  !/\P{ASCII}/u.test(new TextDecoder("latin1").decode(bytes).replaceAll(/[\xa1-\xfe]{2}/g, ""));
+
 function detectedEncoding(bytes: Uint8Array): string {
   const { meaning } = findWord("encodings", detect(bytes, { detectEncodings }).encoding ?? "");
+  // It takes a few Chinese characters for Big5, in which about two in five end with an ASCII byte.
+  if (meaning === "big5" && isInHighPairs(bytes)) return "gb18030";
   if (!meaning || meaning === "big5") throw new Refusal("encoding");
   return meaning;
 }

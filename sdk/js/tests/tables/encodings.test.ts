@@ -40,10 +40,8 @@ describe.skipIf(!program || !existsSync(listings)).each([
     return found.filter((rows) => !rows).length;
   }
 
-  // One of them is also plausible as Big5.
-  it("reads GB18030 under Chinese headings", () => expect(refusals("名称,价格", "gb18030")).toBeLessThan(2));
-  it("reads GB18030 under English headings, or refuses it", () =>
-    expect(refusals("Name,Price", "gb18030")).toBeLessThan(15));
+  it("reads GB18030 under Chinese headings", () => expect(refusals("名称,价格", "gb18030")).toBe(0));
+  it("reads GB18030 under English headings", () => expect(refusals("Name,Price", "gb18030")).toBe(0));
   it("reads UTF-16 with a byte-order mark", () => expect(refusals("名称,价格", "utf-16")).toBe(0));
   it("reads UTF-16 without one", () => expect(refusals("Name,Price", "utf-16le")).toBe(0));
 });

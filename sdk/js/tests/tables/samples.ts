@@ -217,6 +217,12 @@ const encodingCases: [name: string, bytes: string, encoding: string, text?: stri
     "windows-1252",
     "Größe à 5 € – “Förderung” informação",
   ],
+  [
+    "a line of dashes in Windows-1252",
+    "M\xfcller \x97\x97\x97\x97\x97\x97 F\xf6rderung \xe0 5",
+    "windows-1252",
+    "Müller —————— Förderung à 5",
+  ],
   ["one accent in UTF-8", "M\xc3\xbcller", "utf-8", "Müller"],
   ["GBK", "\xbd\xbb\xd2\xd7\xbd\xf0\xb6\xee\xa3\xa8\xd4\xaa\xa3\xa9", "gb18030", "交易金额（元）"],
   ["two short headings in GBK", "\xc8\xd5\xc6\xda \xbd\xf0\xb6\xee", "gb18030", "日期 金额"],
