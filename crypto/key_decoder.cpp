@@ -301,8 +301,11 @@ Result<MemberKey> from_pkcs12(PKCS12& file, Passphrase given) {
   if (!safes) return unknown_format();
   CIRCULA_TRY(const auto passphrase, check_mac(file, *given));
   std::vector<Result<MemberKey>> keys;
+  std::optional<Result<MemberKey>> unreadable;  // certificates often use RC2, which OpenSSL may lack
   for (int safe = 0; safe < sk_PKCS7_num(safes.get()); ++safe) {
-    CIRCULA_TRY(const auto bags, open_safe(*sk_PKCS7_value(safes.get(), safe), passphrase));
+    auto opened = open_safe(*sk_PKCS7_value(safes.get(), safe), passphrase);
+    if (!opened && !unreadable) unreadable = opened.error();
+    const Bags bags = opened ? std::move(*opened) : nullptr;
     for (int at = 0; at < sk_PKCS12_SAFEBAG_num(bags.get()); ++at) {
       const PKCS12_SAFEBAG* bag = sk_PKCS12_SAFEBAG_value(bags.get(), at);
       if (const auto* plain = PKCS12_SAFEBAG_get0_p8inf(bag)) keys.push_back(from_pkcs8(*plain));
@@ -310,7 +313,7 @@ Result<MemberKey> from_pkcs12(PKCS12& file, Passphrase given) {
         keys.push_back(from_encrypted_pkcs8(*encrypted, passphrase));
     }
   }
-  if (keys.empty()) return no_private_key("a certificate");
+  if (keys.empty()) return unreadable ? *std::move(unreadable) : no_private_key("a certificate");
   if (keys.size() > 1) return several_keys(keys.size());
   return std::move(keys.front());
 }

@@ -153,6 +153,12 @@ class Import(Keys):
                 shown = self.attempt(source, "--passphrase-file", self.wrong, expected=KEY_ERROR)
                 self.assertIn("wrong passphrase", shown)
 
+    def test_an_unreadable_certificate_does_not_hide_the_key(self):
+        export = f"openssl pkcs12 -export {ENCRYPTED} -inkey sm2 -in sm2.crt -legacy"  # RC2 for the certificate
+        words = "officer", self.file(self.shell(export)), "--passphrase-file", self.passphrase, "--json"
+        shown = run("key", "import", *words, "--home", self.new_home(), OPENSSL_MODULES=str(self.folder))
+        self.assert_saved(json.loads(shown), "sm2", self.passphrase)
+
     def test_passphrase_of_the_saved_key(self):
         source = "--source-passphrase-file", self.passphrase
         self.assert_saved(self.imported(self.gmssl(), *source, "--passphrase-file", self.wrong), "sm2", self.wrong)
