@@ -5,6 +5,7 @@
 #include "ledger/money/account.h"
 #include "ledger/money/funds.h"
 #include "ledger/money/payout_accounts.h"
+#include "ledger/state/task.h"
 
 namespace circula::ledger {
 namespace {
@@ -43,6 +44,18 @@ Result<void> apply_payout_request(Execution& execution, const proto::PayoutReque
   return error(Code::E_FORMAT, "the record specifies no operation", "op");
 }
 
+bool awaits_confirmation(const proto::PayoutAccountsState& state) {
+  return std::ranges::count(state.accounts(), proto::PAYOUT_ACCOUNT_STATUS_REGISTERED,
+                            &proto::PayoutAccount::status) != 0;
+}
+
+void add_confirmation_task(Execution& execution, const proto::PayoutAccountsState& /*state*/,
+                           TaskList& list) {
+  const std::string currency = list.key.substr(list.key.rfind('/') + 1);
+  if (const auto bank = settlement_bank(execution, account_stake(execution, list.key).exchange, currency, {}))
+    list.add({.action = "confirm_account", .actors = {bank->bank()}});
+}
+
 constexpr RecordType kPayoutRequestRecords[] = {
     record_type<proto::PayoutRequest, apply_payout_request>(29, 2, "PAYOUT"),
 };
@@ -59,6 +72,12 @@ constexpr SubjectFields kPayoutRequestSubjects[] = {
 }  // namespace
 
 const Family kPayoutRequestFamily = {
-    "payout request", kPayoutRequestRecords, kPayoutRequestEffects, kPayoutRequestSubjects, {}};
+    "payout request",
+    kPayoutRequestRecords,
+    kPayoutRequestEffects,
+    kPayoutRequestSubjects,
+    {},
+    {},
+    task_rule<proto::PayoutAccountsState, awaits_confirmation, add_confirmation_task>};
 
 }  // namespace circula::ledger

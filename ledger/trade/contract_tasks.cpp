@@ -63,6 +63,8 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract, s
     task.permitted = check_buyer_can_receive(execution, contract, {});
   }
   if (milestone.suspended()) task.action = "resume";
+  // The buyer may still have to await the seller's time to dispute.
+  if (milestone.rejected() && !contract.is_free()) task.otherwise = "redelivery_closed";
   if (is_metered(milestone) && needs_hold) schedule_month_funding(execution, state, milestone, task);
   if (is_metered(milestone) && !needs_hold) {
     add_counting_task(execution, milestone, std::move(task), list);
@@ -79,9 +81,12 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract, s
            (side == state.buyer() && !permit_reclaim(execution, contract, n, {}));
   });
   if (sides.empty()) return;
+  // Once a delivery has started, its hold never expires, so only this returns the money.
+  const bool frees_money = milestone.status() == proto::CONTRACT_STATUS_DELIVERING && !contract.is_free() &&
+                           !is_metered(milestone) && sides.back() == state.buyer();
   list.add({.action = "end",
             .actors = std::move(sides),
-            .optional = true,
+            .optional = !frees_money,
             .permitted = permit_on_contract(execution, Action::kTerminate, contract.id, {})});
 }
 

@@ -28,6 +28,7 @@ std::vector<RelatedList> concerned_by(const Change& change) {
     case SubjectKind::kBank:
       return {{name, SubjectKind::kPayout, true},
               {name, SubjectKind::kAccount, false},
+              {name, SubjectKind::kPayoutAccounts, false},
               {name, SubjectKind::kPosition, false},
               {name, SubjectKind::kCycle, false}};
     default:

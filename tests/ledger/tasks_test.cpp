@@ -97,8 +97,7 @@ TEST_F(TradeTasks, lead_from_order_to_payout) {
   const std::string dispute = chain.ledger().rules().has(Feature::kDisputes)
                                   ? "; dispute_rejection(provider) buyer_may_terminate"
                                   : "";
-  EXPECT_EQ(after(chain.reject_spec("buyer", id, 1)),
-            "deliver_again(provider) either_may_terminate" + dispute);
+  EXPECT_EQ(after(chain.reject_spec("buyer", id, 1)), "deliver_again(provider) redelivery_closed" + dispute);
   EXPECT_EQ(after(chain.complete_spec("provider", id, 1)), "accept(buyer) delivery_accepted");
   EXPECT_EQ(after(chain.accept_spec("buyer", id, 1)), "settle(exchange) seller_may_settle");
   EXPECT_EQ(after(chain.exchange_settle_spec("exchange", id, 1, 1'000)), "");
@@ -141,6 +140,7 @@ TEST_F(TradeTasks, missing_hold_lets_either_party_terminate) {
 TEST_F(TradeTasks, late_delivery_lets_only_the_buyer_terminate) {
   hold();
   EXPECT_EQ(after_deadline(terminate("buyer")), "deliver(provider) buyer_may_terminate; end(buyer)");
+  EXPECT_TRUE(tasks().back().optional) << "the hold expires by itself";
   EXPECT_EQ(chain.submit_name(terminate("provider")), "E_POLICY");
   EXPECT_EQ(after(terminate("buyer")), "");
 }
@@ -152,6 +152,7 @@ TEST_F(TradeTasks, late_redelivery_leaves_only_termination) {
   after_deadline(terminate("provider"));
   chain.advance_ms(22 * kDay_s * 1'000);  // the seller's time to dispute
   EXPECT_EQ(pending(), "end(buyer provider)");
+  EXPECT_FALSE(tasks().at(0).optional) << "nothing else returns the buyer's money";
   EXPECT_EQ(chain.submit_name(chain.complete_spec("provider", id, 1)), "E_LATE");
   EXPECT_EQ(after(terminate("provider")), "");
 }

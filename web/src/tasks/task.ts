@@ -10,7 +10,7 @@ import {
   titleOf,
 } from "../ledger/deal/next.ts";
 import { addressOfTask } from "../ledger/deal/task_address.ts";
-import { currencyInId, subjectAddress } from "../ledger/subject_address.ts";
+import { currencyInId, ownersIn, subjectAddress } from "../ledger/subject_address.ts";
 
 type TaskFields = CommonFields & {
   readonly regulator?: string;
@@ -70,6 +70,7 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
     party:
       (next.action === "pay_clearing" ? payment?.to : payment?.from) ??
       next.scope?.recipient ??
+      (subject.kind === "payout_accounts" ? ownersIn(subject.id)[0] : undefined) ??
       (fields.seize && fields.regulator) ??
       counterparty(subject, reader),
     amountMinor: next.bill_minor ?? priced?.amount_minor ?? fields.total_minor ?? fields.secured_minor,

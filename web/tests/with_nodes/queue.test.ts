@@ -408,6 +408,20 @@ describeChain(
       expect(stateOf(order)).toMatchObject({ status: "contracted", total_minor: "0" });
     });
 
+    test("the bank checks a registered account from its task", async () => {
+      const details = file("6222 4711");
+      submit(
+        "merchant",
+        `payout-account register --exchange @exchange-a --details ${details} --bank ICBC --last-four 4711`,
+      );
+      await completeTask(bank, "confirm_account", async (page) => {
+        await page.getByText("ICBC 4711").waitFor();
+        await page.getByLabel("Account holder and number").fill("6222 4711");
+        await page.locator("form [type=file]").setInputFiles(join(market.directory, `${details}.salt`));
+      });
+      expect(run("bank", "tasks --json")).not.toContain("confirm_account");
+    });
+
     test("the bank confirms payouts in a batch, and records returns", async () => {
       await requestPayout(seller, "100");
       for (const amount of ["200.00", "50.00"])

@@ -25,6 +25,7 @@ interface States {
   order: Shape<"OrderState">;
   contract: Shape<"ContractState">;
   payout: Shape<"PayoutState">;
+  payout_accounts: Shape<"PayoutAccountsState">;
   dispute: DisputeFields;
   objection: Shape<"ObjectionState">;
   title_request: Shape<"TitleRequestState">;

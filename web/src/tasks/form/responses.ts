@@ -262,6 +262,11 @@ const responders: Readonly<Record<string, Responder>> = {
       fixed: { [`${name}.payout`]: id },
       each: [`${name}.bank_reference`],
     })),
+  confirm_account: ({ id }) => {
+    const [payee = "", exchange = "", currency = ""] = id.split(/[@/]/);
+    const fixed = { "confirm.payee": payee, "confirm.exchange": exchange, "confirm.currency": currency };
+    return [{ kind: "payout-account confirm", fixed, each: ["confirm.account", "confirm.salt"] }];
+  },
   ...clearingResponders,
   take_over: ({ id }) => [
     {

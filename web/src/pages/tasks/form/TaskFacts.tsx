@@ -59,6 +59,9 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     paid_to.status === "not registered" && say.unregistered,
     paid_to.status === "withdrawn since" && say.withdrawn,
   ];
+  const unconfirmed = stateOf(item, "payout_accounts")
+    ?.accounts?.filter(({ status }) => status === "registered")
+    .map(({ bank_name, last_four }) => text(`${bank_name} ${last_four}`));
   const brief: Row[] = [
     [dealWords().orderNumber, isDeal(item) && orderNumber(item)],
     [common.dataOrProduct, title && <TitleName id={title} />],
@@ -71,7 +74,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
       amountMinor && [money(amountMinor, currency), <div class="quiet">{milestoneOf(item)}</div>],
     ],
     [say.agreedPrice, item.agreedMinor && <strong>{money(item.agreedMinor, currency)}</strong>],
-    [say.account, account],
+    [say.account, unconfirmed ? listed(unconfirmed) : account],
     ...sharingRows(item),
     [
       securityWords()[Number(next.occasion) ? "year" : "cause"],
