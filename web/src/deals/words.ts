@@ -8,7 +8,7 @@ export const words = inBothLanguages(
     deal: "Deal",
     publicPart: "A settled deal has a public trade certificate, which shows the product, seller and date.",
     covers:
-      "The proofs cover the order, contract, licence, disputes and their recorded events. Names, current progress, next steps, balances, payouts, and that there is no other dispute are unverified.",
+      "The proofs cover the order, contract, licence, disputes and their recorded events. Names, current progress, next steps, balances, and that there is no other dispute are unverified.",
     cancel: "Cancel order",
     terminate: "End later periods",
     countsAfterMonth: "The seller reports the final count after the month ends",
@@ -63,8 +63,6 @@ export const words = inBothLanguages(
       nowWhy: "The exchange holds this first payment from your balance once everybody has signed.",
       later: "Add funds first to sign and fund in one step, or sign now and fund later.",
     },
-    payoutNote:
-      "This is the seller's first payout after the settlement. It can include income from other deals.",
     events: {
       listed: "Product listed",
       ordered: "Order placed",
@@ -89,8 +87,6 @@ export const words = inBothLanguages(
       deemed: "Deemed accepted",
       settled: "Settled",
       decided: "Price set",
-      payout_ordered: "Payout requested",
-      payout_paid: "Paid out",
     },
     conditional: "Starts with the delivery",
     deliveryAndPayment: "Delivery and payment",
@@ -100,7 +96,7 @@ export const words = inBothLanguages(
     deal: "交易",
     publicPart: "已结算的交易有公开的交易凭证，载明产品、卖方和日期。",
     covers:
-      "证明涵盖订单、合同、许可、争议及已记录的事件。名称、当前进度、下一步、余额、出金以及是否另有争议未经验证。",
+      "证明涵盖订单、合同、许可、争议及已记录的事件。名称、当前进度、下一步、余额以及是否另有争议未经验证。",
     cancel: "取消订单",
     terminate: "终止后续各期",
     countsAfterMonth: "月末之后由卖方上报最终调用量",
@@ -155,7 +151,6 @@ export const words = inBothLanguages(
       nowWhy: "各方签署完毕后，数据交易机构即从您的余额中预留这笔首期款项。",
       later: "先入金，即可一次完成签约和预留；也可先签署，稍后再预留。",
     },
-    payoutNote: "所示为结算后卖方的首笔出金，可能包含其他交易的收入。",
     events: {
       listed: "挂牌",
       ordered: "下单",
@@ -180,8 +175,6 @@ export const words = inBothLanguages(
       deemed: "视为验收",
       settled: "结算",
       decided: "价款已确定",
-      payout_ordered: "申请出金",
-      payout_paid: "完成出金",
     },
     conditional: "自交付起生效",
     deliveryAndPayment: "交付与付款",

@@ -66,8 +66,8 @@ export async function findDocuments(
   });
 }
 
-/** The subject whose signers disclosed the documents. A purchase has those of its standing offer. */
-async function sourceOf(subject: string, signal: AbortSignal): Promise<string> {
+/** The subject whose signers disclosed a contract's text. A purchase has that of its standing offer. */
+async function sourceOfText(subject: string, signal: AbortSignal): Promise<string> {
   if (!subject.startsWith("contract/")) return subject;
   const contract = await ifFound(readSubject<Shape<"ContractState">>(subject, signal));
   return contract && isPurchase(contract) ? `offer/${contract.fields.listing}` : subject;
@@ -77,5 +77,11 @@ async function sourceOf(subject: string, signal: AbortSignal): Promise<string> {
 export async function documentsOf(subject: string, signal: AbortSignal): Promise<Listed[]> {
   const wanted = documentDigests((await historyOf(subject, signal))?.rows);
   if (wanted.length === 0) return [];
-  return findDocuments(await sourceOf(subject, signal), wanted, await portalsOf(subject), signal);
+  const [source, portals] = await Promise.all([sourceOfText(subject, signal), portalsOf(subject)]);
+  if (source === subject) return findDocuments(subject, wanted, portals, signal);
+  const find = (of: string, isText: boolean) => {
+    const some = wanted.filter(({ field }) => (field === "text") === isText);
+    return some.length > 0 ? findDocuments(of, some, portals, signal) : [];
+  };
+  return (await Promise.all([find(source, true), find(subject, false)])).flat();
 }

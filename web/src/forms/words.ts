@@ -20,6 +20,7 @@ export const words = inBothLanguages(
     addTo: (list: string) => `Add: ${list}`,
     remove: (item: string) => `Remove: ${item}`,
     recordedFile: "Recorded file",
+    reasonFile: "reason.txt",
     fileHint: "The file stays on your computer. The ledger stores only its digest (a digital fingerprint).",
     notAgreed: (entered: string, agreed: string) =>
       `The milestones total ${entered}, but the agreed price is ${agreed}. Change their amounts, or agree another price in the order's messages.`,
@@ -157,6 +158,7 @@ export const words = inBothLanguages(
     addTo: (list) => `添加：${list}`,
     remove: (item) => `移除：${item}`,
     recordedFile: "已登记的文件",
+    reasonFile: "问题说明.txt",
     fileHint: "文件不会上传，账本只保存其摘要（数字指纹）。",
     notAgreed: (entered, agreed) =>
       `各履约阶段合计 ${entered}，而协商价格为 ${agreed}。请修改金额，或在订单消息中重新议价。`,

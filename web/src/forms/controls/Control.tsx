@@ -7,6 +7,7 @@ import { textOf } from "../values.ts";
 import { words } from "../words.ts";
 import { FileControl } from "./FileControl.tsx";
 import { Picker } from "./Picker.tsx";
+import { ReasonControl } from "./ReasonControl.tsx";
 import { SampleControl } from "./SampleControl.tsx";
 
 interface Props extends ControlProps {
@@ -42,6 +43,8 @@ export function Control({ input, value, siblings, by, onChange, ...control }: Pr
     );
   if (input.isSample)
     return <SampleControl {...control} {...{ value, onChange }} audience={input.audience} />;
+  if (input.path === "findings")
+    return <ReasonControl {...control} {...{ value, onChange }} audience={input.audience} />;
   if (kind === "digest" || input.file)
     return (
       <FileControl

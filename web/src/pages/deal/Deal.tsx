@@ -98,7 +98,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
     ...(deal.metering?.subjects ?? []),
   ].filter((subject) => subject !== undefined);
   const proofs = [...subjects.map(valueProof), ...histories.map(historyProof)];
-  const sales = milestones.flatMap(({ event }) => (event ? `event/${event}` : []));
+  const sales = deal.isForForum ? [] : milestones.flatMap(({ event }) => (event ? `event/${event}` : []));
   const current = milestones.findIndex(({ status }) => isInProgress(status)) + 1 || milestones.length;
   const canLeave =
     contract && isPurchase(contract) && milestones.slice(1).some(({ status }) => status === "funded");

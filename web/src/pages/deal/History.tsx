@@ -14,11 +14,6 @@ import { isoDay } from "../../time.ts";
 import { type Deal, mayOpenSales } from "./load.ts";
 import { type Step, stepsOf } from "./steps.ts";
 
-type Event = Omit<Step, "name"> & {
-  readonly name: Step["name"] | "payout_ordered" | "payout_paid";
-  readonly href?: string;
-};
-
 const byBuyer = ["ordered", "order_cancelled", "funded", "acknowledged", "accepted", "rejected"];
 const bySeller = [
   "order_accepted",
@@ -27,9 +22,8 @@ const bySeller = [
   "delivered",
   "counted",
   "delivery_ended",
-  "payout_ordered",
 ];
-const partyOf = ({ name }: Event) =>
+const partyOf = ({ name }: Step) =>
   byBuyer.includes(name) ? "buyer" : bySeller.includes(name) ? "seller" : undefined;
 
 export function History({ deal, reader }: { deal: Deal; reader: string | undefined }) {
@@ -40,11 +34,10 @@ export function History({ deal, reader }: { deal: Deal; reader: string | undefin
     step.name === "signed" && step.amountMinor !== "0" && deal.contract && isPurchase(deal.contract)
       ? [step, { ...step, name: "funded" }]
       : [step];
-  const events: Event[] = [
-    ...deal.histories.flatMap(({ rows }) => stepsOf(rows, deal.contract?.fields)).flatMap(withFunding),
-    ...payoutEvents(deal),
-  ];
-  const nameOf = ({ name, milestone }: Event) =>
+  const events = deal.histories
+    .flatMap(({ rows }) => stepsOf(rows, deal.contract?.fields))
+    .flatMap(withFunding);
+  const nameOf = ({ name, milestone }: Step) =>
     milestone && deal.milestones.length > 1 ? say.ofMilestone(say.events[name], milestone) : say.events[name];
   const save = () => {
     const rows = events.map((event) => {
@@ -56,7 +49,7 @@ export function History({ deal, reader }: { deal: Deal; reader: string | undefin
   };
   const entries = events.map((event) => {
     const party = partyOf(event);
-    const href = event.event && mayOpenSales(deal, reader) ? to("sale", event.event) : event.href;
+    const href = event.event && mayOpenSales(deal, reader) && to("sale", event.event);
     const facts = [party && say[party], event.amountMinor && money(event.amountMinor, currency)];
     return {
       title: href ? <a href={href}>{nameOf(event)}</a> : nameOf(event),
@@ -74,26 +67,6 @@ export function History({ deal, reader }: { deal: Deal; reader: string | undefin
       }
     >
       <Timeline events={entries.toReversed()} />
-      {deal.payout && <p class="quiet">{say.payoutNote}</p>}
     </Section>
   );
-}
-
-function payoutEvents({ payout }: Deal): Event[] {
-  if (!payout) return [];
-  const {
-    amount_minor: amountMinor,
-    ordered_at_s,
-    ended_at_s,
-    status,
-    payee,
-    exchange,
-    currency,
-  } = payout.fields;
-  const ms = Number(ordered_at_s) * 1000;
-  const href = to("account", "avail", payee, exchange, currency, isoDay(ms).slice(0, 7));
-  const ordered: Event = { name: "payout_ordered", ms, amountMinor, href };
-  return status === "paid"
-    ? [ordered, { name: "payout_paid", ms: Number(ended_at_s) * 1000, amountMinor }]
-    : [ordered];
 }

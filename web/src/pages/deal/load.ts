@@ -1,6 +1,6 @@
 import type { Shape } from "circula";
 import { ApiProblem } from "../../api.ts";
-import type { RelatedSubject, Subject } from "../../api_types.ts";
+import type { Subject } from "../../api_types.ts";
 import { type DealTask, dealTasks } from "../../deals/tasks.ts";
 import { disputesOf } from "../../disputes/dispute.tsx";
 import type { Contract } from "../../ledger/deal/contract.ts";
@@ -9,12 +9,11 @@ import { loadTasks } from "../../ledger/deal/next.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { orderedProduct } from "../../ledger/deal/quantity.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
-import { ifReadable, ledgerTime, readSubject, relatedSince } from "../../ledger/queries.ts";
+import { ifReadable, ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { loadMetering, type Metering } from "./load_metering.ts";
 import type { StepFields } from "./steps.ts";
 
 type Order = Shape<"OrderState">;
-type Payout = Shape<"PayoutState">;
 
 export interface Deal {
   /** The contract or, until there is one, the order. */
@@ -28,8 +27,6 @@ export interface Deal {
   readonly licence: Subject<Shape<"LicenceState">> | undefined;
   /** Of the listing, the order and the contract. */
   readonly histories: readonly History<StepFields>[];
-  /** The first that the seller has ordered since the last settlement, as far as the reader may see it. */
-  readonly payout: RelatedSubject<Payout> | undefined;
   /** The reader is the arbitrator, who cannot open the revenue events. */
   readonly isForForum: boolean;
   /** Absent if the deal cannot have any. */
@@ -56,10 +53,9 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
   const latest = contract ?? named;
   if (!latest) throw new ApiProblem({ code: "E_NOT_FOUND", title: "", status: 404 });
   const { subject: key, fields: terms } = latest;
-  const [order, licence, payout, nowMs, pending] = await Promise.all([
+  const [order, licence, nowMs, pending] = await Promise.all([
     named ?? (orderId ? ifReadable(read<Order>(`order/${orderId}`)) : undefined),
     orderId ? read<Shape<"LicenceState">>(`licence/${contract.id.replace("ct-", "lc-")}`) : undefined,
-    contract && payoutAfter(contract.fields, signal),
     ledgerTime(signal),
     loadTasks<Partial<Contract>>({ of: key }, signal),
   ]);
@@ -79,7 +75,6 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
     contract,
     licence,
     metering: await loadMetering(order?.fields, contract, signal),
-    payout,
     histories: histories.filter((history) => history !== undefined),
     isForForum: Boolean(orderId) && !order,
     disputes,
@@ -87,17 +82,6 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
     milestones: current?.fields.milestones ?? contract?.fields.milestones ?? [],
     nowMs,
   };
-}
-
-/** Money leaves an account as a whole, not deal by deal; so this is the first payout that could have had it. */
-async function payoutAfter({ seller, exchange, status, milestones }: Contract, signal: AbortSignal) {
-  if (status !== "settled" || !exchange) return undefined;
-  const lastS = Math.max(...milestones.map(({ accepted_at_s }) => Number(accepted_at_s)));
-  const payouts = await relatedSince<Payout>(`org/${seller}`, ["payout"], lastS * 1000, signal);
-  return payouts.findLast(
-    ({ fields }) =>
-      fields.payee === seller && fields.exchange === exchange && Number(fields.ordered_at_s) >= lastS,
-  );
 }
 
 /** The sale page needs the settlement's receipt. On an exchange, the buyer is not a party to that record. */
