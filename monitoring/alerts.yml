@@ -286,6 +286,13 @@ groups:
           summary: A mail server or robot refuses notices of the portal at {{ $labels.instance }}
           description: The portal's log has the server's reason. The notices are dropped after about 4 days.
 
+      - alert: CirculaPortalCodesExhausted
+        expr: circula_portal_new_codes_left == 0
+        labels: {severity: warning}
+        annotations:
+          summary: The portal at {{ $labels.instance }} mails no more codes to new applicants today
+          description: Customers still sign in. Block the abusive networks at the proxy, or raise limits.new_codes_per_day.
+
       - alert: CirculaPortalDiskLow
         expr: circula_portal_free_bytes < 2 * 1024 ^ 3
         for: 5m

@@ -65,7 +65,7 @@ struct Description {
   std::vector<Host> hosts;
   std::vector<Institution> institutions;
 
-  std::string acme_server;
+  std::string acme_server, acme_key_id, acme_key;
   std::map<std::string, CertificateFiles> certificates;  // by host name; empty if certbot obtains them
   std::string backup_repository;
   std::int64_t backup_interval_s = 120;

@@ -60,6 +60,8 @@ constexpr node::ConfigKey kDescriptionKeys[] = {
      "Directory with `NAME/fullchain.pem` and `NAME/privkey.pem` for each public name. Without it, certbot "
      "obtains the certificates, and you accept the authority's terms."},
     {"certificates.server", "string", "", "ACME directory URL for certbot. The default is Let's Encrypt."},
+    {"certificates.eab_kid", "string", "", "Key id, if that authority requires an external account binding."},
+    {"certificates.eab_hmac_key", "string", "", "The binding's HMAC key."},
     {"backup.repository", "string", "",
      "Where restic stores the backups: a directory on a network volume, or a URL that starts with `s3:`, "
      "`sftp:` or `rest:`. Required."},
@@ -114,6 +116,11 @@ void DescriptionReader::read() {
   out_.acme_server = text_of("certificates.server");
   if (!out_.acme_server.empty() && (!out_.acme_server.starts_with("https://") || !out_.certificates.empty()))
     fault("expected a URL that starts with https://, and no certificates.directory", "certificates.server");
+  out_.acme_key_id = text_of("certificates.eab_kid");
+  out_.acme_key = text_of("certificates.eab_hmac_key");
+  if (out_.acme_key_id.empty() != out_.acme_key.empty() ||
+      (!out_.acme_key.empty() && out_.acme_server.empty()))
+    fault("set both eab_kid and eab_hmac_key, with certificates.server", "certificates.eab_kid");
   read_backup();
   read_feed();
   for (const std::string_view service : {kNode, kPortal, kConnector}) read_settings(service);

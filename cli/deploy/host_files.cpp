@@ -211,6 +211,8 @@ class HostFiles {
                          variable("names", host_names()) +
                          variable("email", description_.certificates.empty() ? description_.email : "") +
                          variable("acme_server", description_.acme_server) +
+                         variable("acme_key_id", description_.acme_key_id) +
+                         variable("acme_key", description_.acme_key) +
                          variable("node_id", node == nullptr ? "" : std::to_string(node->id())) +
                          variable("recovered", node == nullptr ? "" : node->recovery));
     std::string text = variable("repository", description_.backup_repository) +

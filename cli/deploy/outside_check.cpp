@@ -158,6 +158,8 @@ class ServiceCheck {
     const boost::json::object request{{"mail", description.email},
                                       {"language", output_language() == Language::kChinese ? "zh" : "en"}};
     const auto reply = client_.post("/v1/site/code", "application/json", boost::json::serialize(request));
+    if (reply && reply->status == 200)
+      return skip("mail", "a daily limit of codes is reached; check again tomorrow");
     if (!reply || reply->status != 204)
       return (void)note("mail", reply ? error_of_problem(reply->status, reply->body) : reply.error());
     bool is_sent = false;

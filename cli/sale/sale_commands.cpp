@@ -8,6 +8,7 @@ namespace {
 constexpr Option kSellOptions[] = {
     {"DATA", "", "Data file or directory, URL of an API, or id of a registered asset or product",
      Take::kValue, true},
+    {"--follow-links", "", "Publish the files to which a folder's symbolic links point", Take::kFlag},
     {"--title", "TEXT", "Name the product (required unless DATA is an id)"},
     {"--price", "AMOUNT", "Price in yuan, or 0 for a free product"},
     {"--on-request", "", "State no price, so that each buyer proposes one. Requires rules 5", Take::kFlag},

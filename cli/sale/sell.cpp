@@ -166,7 +166,8 @@ class Selling {
     is_url_ = data.find("://") != std::string::npos;
     if (title_.empty()) return error(Code::E_USAGE, "the title is missing; name the product with --title");
     CIRCULA_TRY(application_, std::filesystem::is_directory(data)
-                                  ? data_.scan_folder(std::bind_front(&Selling::application, this))
+                                  ? data_.scan_folder(arguments_.has("follow-links"),
+                                                      std::bind_front(&Selling::application, this))
                                   : application(data));
     proto::AssetDescription applied;
     CIRCULA_TRY(ledger::message_from_json(object_at(application_.body, "description"), applied));

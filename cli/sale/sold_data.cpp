@@ -13,9 +13,9 @@
 namespace circula::cli {
 
 Result<RecordInput> SoldData::scan_folder(
-    const std::function<Result<RecordInput>(const std::string&)>& apply) {
+    bool follows_links, const std::function<Result<RecordInput>(const std::string&)>& apply) {
   const Home& home = run_.self().home;
-  CIRCULA_TRY(folder_, folders::Source::scan(path_, home.path("digests")));
+  CIRCULA_TRY(folder_, folders::Source::scan(path_, home.path("digests"), follows_links));
   const std::string list = home.path(fmt::format("digests/{}.sha256sums", ::getpid()));
   CIRCULA_TRY(write_text(list, folders::format_sums(folder_->files)));
   auto record = apply(list);
@@ -36,11 +36,15 @@ Result<void> SoldData::prepare(const std::string& product) {
 
 void SoldData::plan() const {
   if (!needs_publication_) return;
-  run_.plan(
-      folder_ ? tr("Sign the folder's first revision, and copy it into the connector's store, {}. Files: {}; "
-                   "skipped names that start with a dot: {}.",
-                   config_.store, folder_->files.size(), folder_->skipped.size())
-              : tr("Copy the file into the connector's store, {}, for delivery to buyers.", config_.store));
+  if (!folder_)
+    return run_.plan(
+        tr("Copy the file into the connector's store, {}, for delivery to buyers.", config_.store));
+  std::string text =
+      tr("Sign the folder's first revision, and copy it into the connector's store, {}. Files: {}.",
+         config_.store, folder_->files.size());
+  if (const auto hidden = folders::hidden_paths(folder_->files); !hidden.empty())
+    text += " " + tr("They include hidden files: {}.", connector::names_text(hidden));
+  run_.plan(folder_->skipped.empty() ? text : text + " " + connector::skipped_text(folder_->skipped));
 }
 
 Result<void> SoldData::publish(const std::string& product) const {

@@ -13,7 +13,7 @@ class SoldData {
 
   // Reads a directory, and returns the application whose content is its list of files.
   [[nodiscard]] Result<RecordInput> scan_folder(
-      const std::function<Result<RecordInput>(const std::string& list)>& apply);
+      bool follows_links, const std::function<Result<RecordInput>(const std::string& list)>& apply);
   [[nodiscard]] bool is_folder() const { return folder_.has_value(); }
 
   // Finds out whether the store lacks the data. `product` is empty until it is registered. Data that the seller has

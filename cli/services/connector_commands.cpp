@@ -36,6 +36,7 @@ constexpr Option kPublishOptions[] = {
     {"--date", "DAY", "Deliver it for one milestone of each contract, due on this day, such as 2026-03-14"},
     {"--milestone", "N", "Deliver it for this milestone of the contract"},
     {"--allow-shrink", "", "Publish a folder even if it has lost over half its files or bytes", Take::kFlag},
+    {"--follow-links", "", "Publish the files to which a folder's symbolic links point", Take::kFlag},
     kHostOption,
     {"--publisher", "KEY", "Let this system key publish later revisions at the host (name or public key)"},
     kPublishingKeyOption,
@@ -45,8 +46,13 @@ constexpr Option kStoredIdOption = {
     "--for", "ID", "Select the files of this product, asset, catalogue entry or contract (default: all)"};
 constexpr Option kListOptions[] = {kStoredIdOption, kConfigOption};
 constexpr Option kWithdrawOptions[] = {
-    {"FILE", "", "Name or digest of the file, as `circula connector list` prints it", Take::kValue, true},
+    {"FILE", "", "Name or digest of a single file, or a path within a folder"},
     kStoredIdOption,
+    {"--revision", "N", "Withdraw this revision of the folder"},
+    {"--uploads", "", "Delete your uploads at the host that no revision uses", Take::kFlag},
+    {"--product-version", "N", "Choose this version of the product"},
+    kHostOption,
+    kPublishingKeyOption,
     kConfigOption,
 };
 constexpr Option kPruneOptions[] = {
@@ -76,10 +82,10 @@ const Command kConnectorCommands[] = {
      "files. For directories, see docs/guides/folders.md."},
     {"connector list", "List the published files and folders", kListOptions, &list_publications,
      "--for pd-3c9x2m"},
-    {"connector withdraw", "Stop serving a published file", kWithdrawOptions, &withdraw_publications,
-     "salaries.csv",
-     "Buyers to whom it was delivered lose access too, and running downloads are interrupted. To undo this, "
-     "publish the file again."},
+    {"connector withdraw", "Stop serving a published file, or a folder's revisions", kWithdrawOptions,
+     &withdraw_publications, "salaries.csv",
+     "Buyers to whom it was delivered lose access too, and running downloads are interrupted. Every revision "
+     "that has the file is deleted. To undo this, publish again."},
     {"connector prune", "Delete a folder's earlier revisions", kPruneOptions, &prune_folder,
      "--for pd-3c9x2m --before 90",
      "Their statements are kept, so that buyers can still verify their copies."},

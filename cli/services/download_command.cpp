@@ -20,6 +20,7 @@
 #include "crypto/private_file.h"
 #include "crypto/try.h"
 #include "ledger/storage/durable_file.h"
+#include "services/common/connector_responses.h"
 
 namespace circula::cli {
 namespace connector {
@@ -48,11 +49,12 @@ Result<boost::json::object> current_access(Recipient& recipient) {
     if (access && recipient.wants_folder(*access)) return access;
     const auto file = access ? recipient.chosen_file(*access) : access;
     const auto* proven =
-        file ? recipient.deal().delivered_file(static_cast<std::uint32_t>(number_at(*file, "milestone")))
-             : nullptr;
+        file
+            ? recipient.deal().delivered_file(static_cast<std::uint32_t>(api::OfferedFile(*file).milestone()))
+            : nullptr;
     const bool is_outdated =
-        file ? proven != nullptr &&
-                   crypto::to_hex(crypto::as_bytes(proven->content().digest())) != text_at(*file, "digest")
+        file ? proven != nullptr && crypto::to_hex(crypto::as_bytes(proven->content().digest())) !=
+                                        api::OfferedFile(*file).digest()
              : file.error().code == Code::E_NOT_DELIVERED || file.error().code == Code::E_NOT_FUNDED ||
                    file.error().code == Code::E_FROZEN || file.error().code == Code::E_NOT_FOUND ||
                    is_passing(file.error());
@@ -62,10 +64,9 @@ Result<boost::json::object> current_access(Recipient& recipient) {
 }
 
 // A contract's digest and size come from the proof, whatever the connector says.
-Result<WantedFile> wanted_file(const Deal& deal, const boost::json::object& file,
-                               const Arguments& arguments) {
-  WantedFile wanted{static_cast<std::uint32_t>(number_at(file, "milestone")),
-                    "/v1/files/" + file_path_of(file), text_at(file, "name"), number_at(file, "size_bytes")};
+Result<WantedFile> wanted_file(const Deal& deal, const api::OfferedFile& file, const Arguments& arguments) {
+  WantedFile wanted{static_cast<std::uint32_t>(file.milestone()), "/v1/files/" + file_path_of(file),
+                    file.name(), file.size_bytes()};
   if (const std::string output = arguments.text("output"); !output.empty())
     wanted.path = output.ends_with('/') || std::filesystem::is_directory(output)
                       ? (std::filesystem::path(output) / wanted.path).string()
@@ -73,9 +74,9 @@ Result<WantedFile> wanted_file(const Deal& deal, const boost::json::object& file
   if (wanted.path == "-")
     return error(Code::E_USAGE,
                  "a download is verified before it is used, so it needs a file; give -o a file name");
-  const auto digest = crypto::fixed_from_hex<crypto::Digest>(text_at(file, "digest"));
+  const auto digest = crypto::fixed_from_hex<crypto::Digest>(file.digest());
   if (digest) wanted.digest = *digest;
-  if (const auto salt = crypto::fixed_from_hex<crypto::Digest>(text_at(file, "salt"))) wanted.salt = *salt;
+  if (const auto salt = crypto::fixed_from_hex<crypto::Digest>(file.salt())) wanted.salt = *salt;
   if (deal.milestone(1) == nullptr) return wanted;
   const auto* proven = deal.delivered_file(wanted.milestone);
   if (proven == nullptr) return error(Code::E_NOT_DELIVERED, "the milestone has not been delivered");

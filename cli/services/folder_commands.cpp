@@ -5,6 +5,7 @@
 
 #include "cli/services/host_client.h"
 #include "cli/services/recipient.h"
+#include "client/drafts/hazards.h"
 #include "client/files/local_file.h"
 #include "client/nodes/metered_contracts.h"
 #include "client/text/date_text.h"
@@ -23,16 +24,6 @@ namespace {
 
 // Contains the address of the host at which this home last published for the id.
 std::string host_note(const Home& home, const std::string& id) { return home.path("hosts/" + id); }
-
-// A nightly job that has lost its --to would otherwise succeed, and reach nobody.
-Result<void> check_not_hosted(const Home& home, const std::string& id) {
-  const auto host = read_text(host_note(home, id));
-  if (!host) return {};
-  return error(
-      Code::E_USAGE,
-      UserMessage("this home publishes {} at a host; add --to {}, or delete {} to use your own store", id,
-                  *host, host_note(home, id)));
-}
 
 // The host reports this only to its operator.
 void warn_without_mandate(Names& names, const std::string& seller, const std::string& product) {
@@ -64,9 +55,13 @@ Result<folders::Revising> revising_of(Names& names, const folders::FolderStore& 
   CIRCULA_TRY(const auto chain_id, chain_of(home));
   CIRCULA_TRY(const auto labels, plan_revision(names, store, target));
   CIRCULA_TRY(auto key, publishing_key(names.client(), home, arguments));
-  return folders::Revising{
-      chain_id,       {target.id, labels.version},  {labels.milestone, labels.period}, std::move(source),
-      std::move(key), arguments.has("allow-shrink")};
+  return folders::Revising{chain_id,
+                           {target.id, labels.version},
+                           {labels.milestone, labels.period},
+                           std::move(source),
+                           std::move(key),
+                           arguments.has("allow-shrink"),
+                           std::bind_front(&check_accepted, std::ref(names.client().context()))};
 }
 
 Result<std::optional<crypto::PublicKey>> named_publisher(const Home& home, const Arguments& arguments,
@@ -109,10 +104,6 @@ Result<folders::Revised> revise_hosted_folder(Shell& shell, Names& names, const 
   return revised;
 }
 
-std::string folder_text(const folders::FolderId& id) {
-  return id.version == 0 ? short_id(id.id) : tr("version {} of {}", id.version, short_id(id.id));
-}
-
 boost::json::object revision_view(const folders::Statement& statement) {
   return {{"for", statement.folder.id}, {"version", statement.folder.version},
           {"revision", statement.n},    {"digest", crypto::to_hex(statement.digest.view())},
@@ -131,11 +122,7 @@ Result<void> confirm_pruning(Shell& shell, std::uint32_t before, const std::vect
 Result<folders::Pruned> prune_at_host(Shell& shell, Names& names, const Installation& installed,
                                       const PublishTarget& target, std::uint32_t before,
                                       const Arguments& arguments) {
-  folders::FolderStores stores(installed.config.store, {});
-  CIRCULA_TRY(const auto revising,
-              revising_of(names, stores.of(installed.home.settings.oid), {}, target, arguments));
-  CIRCULA_TRY(auto host,
-              HostClient::make(arguments.text("to"), revising.chain_id, revising.folder, revising.key));
+  CIRCULA_TRY(auto host, named_host(names, installed, target, arguments));
   CIRCULA_TRY(const auto review, host.prune(before, true));
   std::vector<std::string> deprived;
   for (const boost::json::value& id : array_at(review, "deprived"))
@@ -171,6 +158,40 @@ Result<folders::Pruned> prune_in_store(Shell& shell, Names& names, const Install
 
 }  // namespace
 
+Result<void> check_not_hosted(const Home& home, const std::string& id) {
+  const auto host = read_text(host_note(home, id));
+  if (!host) return {};
+  return error(
+      Code::E_USAGE,
+      UserMessage("this home publishes {} at a host; add --to {}, or delete {} to use your own store", id,
+                  *host, host_note(home, id)));
+}
+
+std::string folder_text(const folders::FolderId& id) {
+  return id.version == 0 ? short_id(id.id) : tr("version {} of {}", id.version, short_id(id.id));
+}
+
+std::string names_text(const std::vector<std::string>& paths) {
+  constexpr std::size_t kNamedMax = 5;
+  std::vector<std::string> named;
+  for (const std::string& path : std::span(paths).first(std::min(paths.size(), kNamedMax)))
+    named.push_back(quoted_text(path));
+  if (paths.size() > kNamedMax) named.push_back(tr("and {} more", paths.size() - kNamedMax));
+  return fmt::to_string(fmt::join(named, ", "));
+}
+
+std::string skipped_text(const std::vector<std::string>& skipped) {
+  return tr("Skipped, as the files of tools or credentials: {}", names_text(skipped));
+}
+
+Result<HostClient> named_host(Names& names, const Installation& installed, const PublishTarget& target,
+                              const Arguments& arguments) {
+  folders::FolderStores stores(installed.config.store, {});
+  CIRCULA_TRY(const auto revising,
+              revising_of(names, stores.of(installed.home.settings.oid), {}, target, arguments));
+  return HostClient::make(arguments.text("to"), revising.chain_id, revising.folder, revising.key);
+}
+
 Result<folders::Revised> revise_own_folder(Names& names, const Config& config, folders::Source source,
                                            const PublishTarget& target, const Arguments& arguments) {
   CIRCULA_TRY(const auto home, names.client().context().home());
@@ -189,7 +210,8 @@ Result<int> publish_folder(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto installed, installation_of(shell, arguments));
   Names names(installed.client, installed.home);
   CIRCULA_TRY(const auto target, publish_target(names, arguments));
-  CIRCULA_TRY(auto source, folders::Source::scan(arguments.text("FILE"), installed.home.path("digests")));
+  CIRCULA_TRY(auto source, folders::Source::scan(arguments.text("FILE"), installed.home.path("digests"),
+                                                 arguments.has("follow-links")));
   const std::vector<std::string> skipped = source.skipped;
   CIRCULA_TRY(const auto revised,
               arguments.has("to")
@@ -202,9 +224,7 @@ Result<int> publish_folder(Shell& shell, const Arguments& arguments) {
                          : tr("{} Nothing has changed since revision {} for {}\n", mark, statement.n, folder);
   text += tr("  Files: {}; bytes: {}\n", statement.files, statement.size_bytes);
   text += tr("  Store: {}\n", arguments.text("to", installed.config.store));
-  if (!skipped.empty())
-    text += tr("  Skipped names that start with a dot: {}, such as {}\n", skipped.size(),
-               quoted_text(skipped.front()));
+  if (!skipped.empty()) text += "  " + skipped_text(skipped) + "\n";
   boost::json::object answer = revision_view(statement);
   answer.insert({{"unchanged", !revised.is_new}, {"skipped", boost::json::value_from(skipped)}});
   shell.answer("revision", answer, text);
@@ -234,10 +254,10 @@ Result<int> copy_connector_store(Shell& shell, const Arguments& arguments, bool 
   if (is_restore && arguments.has("closures")) {
     CIRCULA_TRY(closures, Closures::read(arguments.text("closures")));
   }
-  Closures::Repeated repeated;
+  service::Repeated repeated;
   const auto close_again = [&]() -> Result<void> {
-    if (!closures) return {};
-    CIRCULA_TRY(repeated, Closures(config.store).repeat(*closures));
+    const Closures list(config.store);
+    CIRCULA_TRY(repeated, list.repeat(closures, std::bind_front(&Closures::apply, &list)));
     return {};
   };
   CIRCULA_TRY(const auto copied, is_restore ? folders::restore(backup, config.store, close_again)
@@ -298,9 +318,14 @@ Result<std::string> list_folders(const Config& config, const std::string& prefix
         continue;
       }
       const folders::Statement& newest = (*folder)->chain.all().back();
-      views.emplace_back(revision_view(newest)).get_object()["seller"] = seller;
+      const std::set<std::uint32_t>& withdrawn = (*folder)->chain.withdrawn;
+      views.emplace_back(revision_view(newest))
+          .get_object()
+          .insert({{"seller", seller}, {"withdrawn", boost::json::value_from(withdrawn)}});
       text += tr("  Folder for {}: revision {}, published {}. Files: {}; bytes: {}\n", folder_text(id),
                  newest.n, date_text(ledger::format_time(newest.time_s)), newest.files, newest.size_bytes);
+      if (!withdrawn.empty())
+        text += "    " + tr("Withdrawn revisions: {}", fmt::to_string(fmt::join(withdrawn, ", "))) + "\n";
     }
   }
   answer["folders"] = std::move(views);

@@ -1,8 +1,10 @@
 #include "cli/services/folder_download.h"
 
 #include <fmt/core.h>
+#include <fmt/format.h>
 #include <sys/stat.h>
 #include <boost/json.hpp>
+#include <boost/json/value_from.hpp>
 #include <thread>
 
 #include "cli/services/fetch.h"
@@ -14,7 +16,9 @@
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "services/common/connector_responses.h"
 #include "services/connector/evidence.h"
+#include "services/connector/problems.h"
 #include "services/connector/subscription.h"
 #include "services/folders/mirror.h"
 
@@ -33,14 +37,16 @@ class FolderDownload {
     CIRCULA_TRY(saved_, mirror_.statements());
     // The connector's decision can be a few seconds older than the proof.
     for (int attempt = 1;; ++attempt) {
-      CIRCULA_TRY(read_chain(object_at(access, "folder")));
+      CIRCULA_TRY(read_chain(api::Access(access).folder()));
       CIRCULA_TRY(deal_, prove_deal(recording_prover(), recipient_.deal().id));
       if (check_recorded_revisions(deal_, chain_) || attempt == kAttemptsMax) break;
       std::this_thread::sleep_for(std::chrono::seconds(1));
       CIRCULA_TRY(access, recipient_.access());
     }
     CIRCULA_TRY(const auto recorded, check_chain(recording_prover(), deal_, chain_));
-    CIRCULA_TRY(const auto n, chosen_revision(number_at(object_at(access, "folder"), "newest"), arguments));
+    for (const std::uint64_t n : api::Access(access).folder().withdrawn())
+      withdrawn_.insert(static_cast<std::uint32_t>(n));
+    CIRCULA_TRY(const auto n, chosen_revision(api::Access(access).folder(), arguments));
     const folders::Statement& statement = *chain_.at(n);
     CIRCULA_TRY(const auto sums, read_document(n, folders::kSumsName, folders::kSumsBytesMax));
     CIRCULA_TRY(const auto files, folders::files_of(statement, sums));
@@ -70,9 +76,9 @@ class FolderDownload {
   }
 
   // Joins the connector's statements to the saved ones. It fetches only the new ones, and the newest.
-  Result<void> read_chain(const boost::json::object& offer) {
-    const std::uint64_t first = recipient_.deal().milestone(1) == nullptr ? 1 : number_at(offer, "first");
-    const std::uint64_t newest = number_at(offer, "newest");
+  Result<void> read_chain(const api::OfferedRevisions& offer) {
+    const std::uint64_t first = recipient_.deal().milestone(1) == nullptr ? 1 : offer.first();
+    const std::uint64_t newest = offer.newest();
     if (first == 0 || first > newest || newest > folders::kRevisionsMax)
       return ledger::proof_error(
           "the connector offers an impossible range of revisions; contact the provider");
@@ -114,9 +120,11 @@ class FolderDownload {
                     chain.error().detail, mirror_.own("statements"), mirror_.own("conflict")));
   }
 
-  [[nodiscard]] Result<std::uint32_t> chosen_revision(std::uint64_t newest,
+  [[nodiscard]] Result<std::uint32_t> chosen_revision(const api::OfferedRevisions& offer,
                                                       const Arguments& arguments) const {
-    CIRCULA_TRY(auto n, arguments.number("revision", newest));
+    const std::uint64_t newest = offer.newest();
+    const auto served = offer.revisions();
+    CIRCULA_TRY(auto n, arguments.number("revision", served.empty() ? newest : served.front().n()));
     if (arguments.has("milestone")) {
       CIRCULA_TRY(const auto milestone, arguments.number("milestone"));
       n = delivered_revision(deal_, chain_, std::min<std::uint64_t>(milestone, UINT32_MAX));
@@ -126,8 +134,10 @@ class FolderDownload {
       return error(Code::E_NOT_FOUND,
                    UserMessage("{} includes the revisions {} to {}; choose one with --revision", deal_.id,
                                chain_.first(), newest));
+    if (withdrawn_.contains(n)) return withdrawn_revision(n);
     const auto current = mirror_.revision();
-    if (continues_ && current && current->n > n && !arguments.has("revision") && !arguments.has("milestone"))
+    if (continues_ && current && current->n > n && !withdrawn_.contains(current->n) &&
+        !arguments.has("revision") && !arguments.has("milestone"))
       return error(
           Code::E_NOT_DELIVERED,
           UserMessage(
@@ -189,10 +199,15 @@ class FolderDownload {
         tr("{} {} has revision {}. Files: {}; bytes: {}; files downloaded: {}\n", shell_.terminal().good(),
            quoted_text(mirror_.directory()), statement.n, statement.files, statement.size_bytes, fetched);
     text += "  " + revision_status(is_recorded) + "\n";
+    if (!withdrawn_.empty())
+      text += tr("  The provider has withdrawn these revisions; delete your other copies of them: {}\n",
+                 fmt::to_string(fmt::join(withdrawn_, ", ")));
     bool is_acknowledged = false;
     for (const auto& [milestone, delivery] : deal_.deliveries) {
       const std::uint32_t delivered = delivered_revision(deal_, chain_, milestone);
-      if (delivered == 0 || delivered > statement.n || deal_.delivered_file(milestone) == nullptr) continue;
+      if (delivered == 0 || delivered > statement.n || deal_.delivered_file(milestone) == nullptr ||
+          withdrawn_.contains(delivered))
+        continue;
       is_acknowledged = acknowledge(names_, deal_, recipient_.key(), milestone);
       if (const std::string advice = acceptance_advice(shell_, deal_, milestone); !advice.empty())
         text += tr("  Milestone {} has delivered revision {}.\n", milestone, delivered) + advice;
@@ -206,6 +221,7 @@ class FolderDownload {
                    {"size_bytes", std::to_string(statement.size_bytes)},
                    {"fetched", fetched},
                    {"recorded", is_recorded},
+                   {"withdrawn", boost::json::value_from(withdrawn_)},
                    {"acknowledged", is_acknowledged}},
                   text);
   }
@@ -218,6 +234,7 @@ class FolderDownload {
   Mirror::Statements saved_, statements_;
   bool continues_ = false;  // whether statements_ includes saved_
   folders::Chain chain_;
+  std::set<std::uint32_t> withdrawn_;  // by the connector's word
   std::map<ledger::SubjectKey, std::string> proofs_;
 };
 

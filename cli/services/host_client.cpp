@@ -8,6 +8,7 @@
 #include "client/text/language.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "services/common/connector_responses.h"
 #include "services/connector/address.h"
 #include "services/connector/evidence.h"
 #include "services/folders/file_copy.h"
@@ -20,7 +21,7 @@ Result<HostClient> HostClient::make(const std::string& address, const crypto::Di
   if (!folder.id.starts_with("pd-")) return error(Code::E_USAGE, "a host accepts only folders for a product");
   node::HttpClientOptions options;
   CIRCULA_TRY(options.url, connector_origin(address));
-  options.body_bytes_max = std::size_t{4} << 20;
+  options.body_bytes_max = folders::kSumsBytesMax;
   CIRCULA_TRY(auto http, node::HttpClient::make(std::move(options)));
   return HostClient(std::move(http), chain_id, std::move(folder), std::move(key));
 }
@@ -103,7 +104,7 @@ Result<void> HostClient::upload(const folders::Source& source, Terminal& termina
 Result<folders::Revised> HostClient::attempt(const folders::Revising& revising, const Prover& prove,
                                              const std::string& seller, Terminal& terminal) {
   CIRCULA_TRY(auto state, ask("GET", revisions_target()));
-  const std::string newest = text_at(state, "statement");
+  const std::string newest = api::HostedFolder(state).statement();
   std::optional<folders::Statement> previous;
   if (!newest.empty()) {
     // The next statement vouches for this one.
@@ -113,7 +114,9 @@ Result<folders::Revised> HostClient::attempt(const folders::Revising& revising, 
     CIRCULA_TRY(check_signer(prove, seller, *previous));
     if (previous->digest == signed_) return folders::Revised{*previous, true};
   }
-  CIRCULA_TRY(const auto draft, revising.draft(previous ? &*previous : nullptr));
+  const bool is_withdrawn =
+      previous && std::ranges::count(api::HostedFolder(state).withdrawn(), previous->n) != 0;
+  CIRCULA_TRY(const auto draft, revising.draft(previous ? &*previous : nullptr, is_withdrawn));
   const std::uint64_t sent_before = sent_bytes_;
   CIRCULA_TRY(upload(revising.source, terminal));
   // Files that the host had lost are restored by repeating the statement, which only its signer can do.
@@ -124,7 +127,7 @@ Result<folders::Revised> HostClient::attempt(const folders::Revising& revising, 
                  "with that key to restore them, or publish changed data");
 
   CIRCULA_TRY(state, ask("GET", revisions_target()));
-  CIRCULA_TRY(const auto text, draft ? revising.sign(*draft, signed_at(state, "time_s")) : newest);
+  CIRCULA_TRY(const auto text, draft ? revising.sign(*draft, api::HostedFolder(state).time_s()) : newest);
   CIRCULA_TRY(auto statement, folders::parse_statement(text));
   if (draft) signed_ = statement.digest;
   const boost::json::object body{{"statement", text}, {"sums", folders::format_sums(revising.source.files)}};
@@ -143,6 +146,12 @@ Result<folders::Revised> HostClient::publish(const folders::Revising& revising, 
       return revised;
     std::this_thread::sleep_for(std::chrono::seconds(1));
   }
+}
+
+Result<boost::json::object> HostClient::withdraw(const std::string& path, std::uint64_t revision,
+                                                 bool is_dry_run) {
+  return ask("POST", fmt::format("/v1/withdrawals?version={}&dry_run={:d}", folder_.version, is_dry_run),
+             boost::json::serialize(boost::json::object{{"path", path}, {"revision", revision}}));
 }
 
 Result<boost::json::object> HostClient::prune(std::uint32_t before, bool is_dry_run) {

@@ -18,6 +18,9 @@ class HostClient {
   [[nodiscard]] Result<folders::Revised> publish(const folders::Revising& revising, const Prover& prove,
                                                  const std::string& seller, Terminal& terminal);
   [[nodiscard]] Result<boost::json::object> prune(std::uint32_t before, bool is_dry_run);
+  [[nodiscard]] Result<boost::json::object> withdraw(const std::string& path, std::uint64_t revision,
+                                                     bool is_dry_run);
+  [[nodiscard]] Result<boost::json::object> delete_uploads() { return ask("DELETE", "/v1/uploads"); }
 
  private:
   HostClient(node::HttpClient http, const crypto::Digest& chain_id, folders::FolderId folder,

@@ -10,6 +10,7 @@
 #include "crypto/encoding.h"
 #include "services/common/jwt.h"
 #include "services/portal/backup.h"
+#include "services/portal/closures.h"
 #include "services/portal/disclosures.h"
 #include "services/portal/erasure.h"
 #include "services/portal/server.h"
@@ -71,38 +72,36 @@ Result<int> copy_portal(Shell& shell, const Arguments& arguments, bool is_restor
   CIRCULA_TRY(const auto installed, installation_of(shell, arguments));
   const std::string backup = arguments.text("DIR"), &store = installed.config.store,
                     &to = is_restore ? store : backup;
+  std::optional<std::string> closures;
+  if (is_restore && arguments.has("closures")) {
+    CIRCULA_TRY(closures, service::ClosureList::read(arguments.text("closures")));
+  }
   CIRCULA_TRY(const auto copied,
               copy_store(is_restore ? Source::kBackup : Source::kStore, is_restore ? backup : store, to,
-                         installed.owner(), is_restore ? "" : arguments.text("reuse")));
+                         installed.owner(), is_restore ? "" : arguments.text("reuse"), closures));
   std::string text = tr("{} Copied the portal's data to {}\n  Documents: {}\n  Messages: {}\n",
                         copied.damaged.empty() ? shell.terminal().good() : shell.terminal().attention(), to,
                         copied.documents, copied.messages);
+  boost::json::object answer{{"directory", to},
+                             {"documents", copied.documents},
+                             {"messages", copied.messages},
+                             {"damaged", boost::json::value_from(copied.damaged)}};
   if (is_restore)
+    answer.insert(
+        {{"closures", copied.repeated.closures}, {"may_have_reopened", !copied.repeated.is_complete}});
+  if (closures) text += tr("  Repeated erasures and other closures: {}\n", copied.repeated.closures);
+  if (is_restore && !copied.repeated.is_complete)
     text +=
-        tr("Repeat every erasure that is newer than the backup, and then start the portal.\nTell members "
-           "that passwords and notice addresses are as they were at the backup.\n");
-  shell.answer("portal_copy",
-               {{"directory", to},
-                {"documents", copied.documents},
-                {"messages", copied.messages},
-                {"damaged", boost::json::value_from(copied.damaged)}},
-               text);
+        tr("Without a complete list in --closures, erased data, old passwords and removed notice addresses "
+           "may be back.\nRepeat every erasure that is newer than the backup, and then start the portal, "
+           "which tells the members.\n");
+  shell.answer("portal_copy", answer, text);
   for (const std::string& path : copied.damaged)
     shell.terminal().complain(
         tr("warning: {} is missing, unreadable or damaged, and was not copied; put a good copy into {}\n",
            path, store + "/files"));
   return copied.damaged.empty() ? 0 : exit_code(Code::E_DIGEST);
 }
-
-struct Erasable {
-  std::string_view option;
-  int (*erase)(Sql&, const std::string&);
-};
-constexpr Erasable kErasables[] = {{"document", &erase_document},
-                                   {"thread", &erase_thread},
-                                   {"application", &erase_application},
-                                   {"account", &erase_account},
-                                   {"organisation", &erase_organisation}};
 
 Result<Erasure> erase_rows(Shell& shell, const Config& config, Store& store, const Erasable& target,
                            const std::string& id) {
@@ -111,6 +110,7 @@ Result<Erasure> erase_rows(Shell& shell, const Config& config, Store& store, con
     rows = target.erase(sql, id);
     return {};
   }));
+  CIRCULA_TRY(list_closure(store, target.option, id));
   auto erasure = finish_erasure(store, id, [&]() -> Result<NodeClient> {
     CIRCULA_TRY(const auto model,
                 config.nodes.empty() ? NodeClient::make(shell) : NodeClient::make_for(shell, config.nodes));
@@ -140,10 +140,10 @@ void report_erasure(Shell& shell, const Erasure& erasure) {
 
 Result<int> erase_from_portal(Shell& shell, const Arguments& arguments) {
   const auto is_given = [&](const Erasable& one) { return arguments.has(one.option); };
-  if (std::ranges::count_if(kErasables, is_given) != 1)
+  if (std::ranges::count_if(erasables(), is_given) != 1)
     return error(Code::E_USAGE,
                  "specify exactly one of --document, --thread, --application, --account and --organisation");
-  const Erasable& target = *std::ranges::find_if(kErasables, is_given);
+  const Erasable& target = *std::ranges::find_if(erasables(), is_given);
   const std::string id = arguments.text(target.option);
   CIRCULA_TRY(const auto installed, installation_of(shell, arguments));
   if (!exists(Store::database_in(installed.config.store)))
@@ -169,6 +169,9 @@ constexpr Option kBackupOptions[] = {
     {"--reuse", "DIR", "Link the documents that this earlier backup has, instead of copying them"},
     kPortalConfigOption};
 constexpr Option kRestoreOptions[] = {{"DIR", "", "Directory of the backup", Take::kValue, true},
+                                      {"--closures", "PATH",
+                                       "Repeat later erasures, password changes and removals of addresses "
+                                       "from the former store, or its closures.log"},
                                       kPortalConfigOption};
 constexpr Option kEraseOptions[] = {
     {"--document", "DIGEST", "Erase every copy of this file, and refuse it in future"},

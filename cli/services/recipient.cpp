@@ -10,6 +10,7 @@
 #include "client/text/language.h"
 #include "crypto/try.h"
 #include "ledger/entitlements.h"
+#include "services/common/connector_responses.h"
 #include "services/connector/address.h"
 #include "services/connector/problems.h"
 #include "services/connector/store.h"
@@ -105,7 +106,10 @@ Result<Recipient> Recipient::make(NodeClient& client, const std::string& id, con
                  UserMessage("only {} receives the data of {}; select its home with --home or --ctx",
                              Names(client, home).described(deal.recipient), id));
   // A system key is meant for programs, and revoking it disturbs nobody's signatures.
-  CIRCULA_TRY(auto key, active_key(client, home, arguments, {"system", "cdo", "officer", "finance"}));
+  std::vector<std::string> usages{"system", "cdo", "officer", "finance"};
+  // But it revokes only its own tokens.
+  if (arguments.has("revoke-before")) std::ranges::rotate(usages, usages.begin() + 1);
+  CIRCULA_TRY(auto key, active_key(client, home, arguments, usages));
   return Recipient(client, arguments, std::move(deal), chain_id, std::move(key));
 }
 
@@ -140,11 +144,12 @@ Result<boost::json::object> Recipient::access() {
   return connector_answer(http->get("/v1/access", headers));
 }
 
-Result<void> Recipient::revoke(Seconds before_s) {
+Result<bool> Recipient::revoke(Seconds before_s) {
   CIRCULA_TRY(auto* http, connector());
   CIRCULA_TRY(const auto text, token(Scope::kRevoke, kRequestTokenSeconds, before_s));
-  CIRCULA_TRY(connector_answer(http->post("/v1/revocations", "", "", {{"Authorization", "Bearer " + text}})));
-  return {};
+  CIRCULA_TRY(const auto answer,
+              connector_answer(http->post("/v1/revocations", "", "", {{"Authorization", "Bearer " + text}})));
+  return flag_at(answer, "own_only");
 }
 
 bool Recipient::wants_folder(const boost::json::object& access) const {
@@ -157,13 +162,12 @@ Result<boost::json::object> Recipient::chosen_file(const boost::json::object& ac
     if (deal_.delivered_file(n) != nullptr) last = n;
   }
   CIRCULA_TRY(const auto wanted, arguments_->number("milestone", last));
-  for (const boost::json::value& item : array_at(access, "files")) {
-    if (number_at(object_in(item), "milestone") != wanted) continue;
-    CIRCULA_TRY(check_file_name(text_at(object_in(item), "name")));
-    return object_in(item);
+  for (const api::OfferedFile& item : api::Access(access).files()) {
+    if (item.milestone() != wanted) continue;
+    CIRCULA_TRY(check_file_name(item.name()));
+    return item.json();
   }
-  if (std::ranges::count(array_at(access, "withdrawn"), boost::json::value(wanted)) != 0)
-    return withdrawn_file();
+  if (std::ranges::count(api::Access(access).withdrawn(), wanted) != 0) return withdrawn_file();
   return error(
       Code::E_NOT_DELIVERED,
       UserMessage(

@@ -49,7 +49,8 @@ class Recipient {
   [[nodiscard]] Result<node::HttpHeaders> authorisation();
   // The answer to GET /v1/access.
   [[nodiscard]] Result<boost::json::object> access();
-  [[nodiscard]] Result<void> revoke(Seconds before_s);
+  // Returns whether that affected only the tokens of key(), because it is a system key.
+  [[nodiscard]] Result<bool> revoke(Seconds before_s);
 
   // Whether `access` offers a folder, and the options select no single file.
   [[nodiscard]] bool wants_folder(const boost::json::object& access) const;

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "cli/services/folder_commands.h"
+#include "cli/services/folder_withdrawal.h"
 #include "cli/shell/shell.h"
 #include "client/drafts/hazards.h"
 #include "client/files/data_digest_file.h"
@@ -52,15 +53,6 @@ std::optional<Publication> current_in_place_of(const Publications& all, const Pu
   return newest_matching(all, [&](const Publication& one) {
     return one.version == file.version && one.period == file.period && one.milestone == file.milestone;
   });
-}
-
-boost::json::value milestones_view(const Result<AffectedMilestones>& milestones) {
-  if (!milestones) return nullptr;
-  boost::json::array view;
-  for (const AffectedMilestone& one : *milestones)
-    view.push_back(
-        boost::json::object{{"contract", one.contract}, {"milestone", one.milestone}, {"buyer", one.buyer}});
-  return view;
 }
 
 std::string milestones_text(Names& names, const AffectedMilestones& milestones) {
@@ -147,6 +139,15 @@ std::string withdrawal_review(const PublicationsById& all, const PublicationsByI
   return text;
 }
 
+// Asks only at a terminal. With --json, stderr is otherwise reserved for errors.
+bool is_agreed(Shell& shell, const std::string& review, const std::string& question) {
+  if (shell.terminal().is_interactive()) return shell.terminal().ask_person(review, question);
+  if (!shell.json()) shell.terminal().note(review);
+  return true;
+}
+
+}  // namespace
+
 std::string deprived_text(Names& names, const Result<AffectedMilestones>& deprived) {
   std::string text = deprived ? tr("  Deliveries that lose the file: {}\n", deprived->size()) +
                                     milestones_text(names, *deprived)
@@ -158,19 +159,10 @@ std::string deprived_text(Names& names, const Result<AffectedMilestones>& depriv
          tr("  If a buyer has already accepted, send it the correct file yourself, or refund it.\n");
 }
 
-// Asks only at a terminal. With --json, stderr is otherwise reserved for errors.
-bool is_agreed(Shell& shell, const std::string& review, const std::string& question) {
-  if (shell.terminal().is_interactive()) return shell.terminal().ask_person(review, question);
-  if (!shell.json()) shell.terminal().note(review);
-  return true;
-}
-
-}  // namespace
-
 Result<int> publish_for_connector(Shell& shell, const Arguments& arguments) {
   const std::string path = arguments.text("FILE");
   if (std::filesystem::is_directory(path) || arguments.has("to")) return publish_folder(shell, arguments);
-  for (const char* option : {"--allow-shrink", "--key", "--publisher"}) {
+  for (const char* option : {"--allow-shrink", "--follow-links", "--key", "--publisher"}) {
     if (arguments.has(option + 2))
       return error(Code::E_USAGE, UserMessage("{} applies only to a folder", option));
   }
@@ -252,8 +244,17 @@ Result<int> list_publications(Shell& shell, const Arguments& arguments) {
 Result<int> withdraw_publications(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(auto installed, installation_of(shell, arguments));
   Store store(installed.config.store);
-  CIRCULA_TRY(const auto all, selected_publications(store, arguments));
-  CIRCULA_TRY(const auto withdrawn, publications_of_file(all, arguments.text("FILE")));
+  const auto selected = selected_publications(store, arguments);
+  const auto single = selected ? publications_of_file(*selected, arguments.text("FILE")) : selected.error();
+  const bool is_served = single && std::ranges::any_of(*single, [](const auto& one) {
+                           return std::ranges::count(one.second, false, &Publication::is_withdrawn) != 0;
+                         });
+  if (!is_served || arguments.has("to") || arguments.has("revision") || arguments.has("uploads")) {
+    CIRCULA_TRY(const auto status, withdraw_revisions(shell, installed, arguments));
+    if (status) return *status;
+  }
+  if (!single) return single.error();
+  const PublicationsById &all = *selected, &withdrawn = *single;
   if (!is_agreed(shell, withdrawal_review(all, withdrawn), tr("Withdraw this file?")))
     return declined("nothing was withdrawn");
   boost::json::array views;

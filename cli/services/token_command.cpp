@@ -35,12 +35,16 @@ Result<int> revoke_tokens(Shell& shell, Recipient& recipient, const Arguments& a
   if (before_s > next_s)
     return error(Code::E_USAGE,
                  "tokens cannot be revoked in advance; give --revoke-before a past time, or now");
-  CIRCULA_TRY(recipient.revoke(before_s));
+  CIRCULA_TRY(const bool is_own_only, recipient.revoke(before_s));
   while (wall_seconds() < before_s) std::this_thread::sleep_for(std::chrono::milliseconds(50));
   const std::string before = ledger::format_time(before_s);
-  shell.answer("revocation", {{"subject", recipient.deal().id}, {"before", before}},
-               tr("{} Revoked all API keys and links of {} made before {}\n", shell.terminal().good(),
-                  recipient.deal().id, before));
+  shell.answer("revocation",
+               {{"subject", recipient.deal().id}, {"before", before}, {"own_only", is_own_only}},
+               is_own_only ? tr("{} Revoked the API keys and links of {} that this system key made before "
+                                "{}\n  Those of other keys still work; revoke them with a CDO key.\n",
+                                shell.terminal().attention(), recipient.deal().id, before)
+                           : tr("{} Revoked all API keys and links of {} made before {}\n",
+                                shell.terminal().good(), recipient.deal().id, before));
   return 0;
 }
 

@@ -17,22 +17,6 @@ constexpr std::uint64_t kVotersRecheckMs = 10'000;
 // A node serves the same proof of the voters for 5 seconds.
 constexpr int kVotersRefetchesMax = 6;
 
-Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home, const std::string& path,
-                                         std::string_view checkpoint) {
-  CIRCULA_TRY(auto genesis, fetch_genesis(client, home));
-  CIRCULA_TRY(const auto recoveries, read_recovery_files(genesis, kept_recoveries(path)));
-  VoterHistory history{std::move(genesis), {}};
-  for (int refetches = 0;; ++refetches) {
-    CIRCULA_TRY(const auto voters, client.get_text("/v1/voters"));
-    CIRCULA_TRY(history.proven, node::verify_voters_file(history.genesis, voters, recoveries));
-    if (refetches == kVotersRefetchesMax ||
-        history.proven.log_size >= node::size_of_note(std::string(checkpoint)) ||
-        history.policy_of(history.proven.voters.back(), {}).accept(checkpoint))
-      return history;
-    std::this_thread::sleep_for(std::chrono::seconds(1));
-  }
-}
-
 // A file that the user named for one command is never changed.
 Result<void> adopt_voters(NodeClient& client, const Home& home, const std::string& path,
                           const VoterHistory& history, const RequiredWitnesses& witnesses) {
@@ -65,6 +49,22 @@ Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std
 }
 
 }  // namespace
+
+Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home, const std::string& path,
+                                         std::string_view checkpoint) {
+  CIRCULA_TRY(auto genesis, fetch_genesis(client, home));
+  CIRCULA_TRY(const auto recoveries, read_recovery_files(genesis, kept_recoveries(path)));
+  VoterHistory history{std::move(genesis), {}};
+  for (int refetches = 0;; ++refetches) {
+    CIRCULA_TRY(const auto voters, client.get_text("/v1/voters"));
+    CIRCULA_TRY(history.proven, node::verify_voters_file(history.genesis, voters, recoveries));
+    if (refetches == kVotersRefetchesMax ||
+        history.proven.log_size >= node::size_of_note(std::string(checkpoint)) ||
+        history.policy_of(history.proven.voters.back(), {}).accept(checkpoint))
+      return history;
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+  }
+}
 
 Result<ledger::Genesis> fetch_genesis(NodeClient& client, const Home& home) {
   CIRCULA_TRY(const auto text, client.get_text("/v1/genesis"));

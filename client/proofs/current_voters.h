@@ -5,6 +5,7 @@
 #pragma once
 
 #include "client/nodes/node_client.h"
+#include "client/proofs/policy_file.h"
 #include "ledger/proof/bundle.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/trust_policy.h"
@@ -17,6 +18,10 @@ namespace circula::cli {
 
 // Most members have no genesis file, but their chain id is its hash. E_CHAIN for another one.
 [[nodiscard]] Result<ledger::Genesis> fetch_genesis(NodeClient& client, const Home& home);
+
+// Through the recoveries that are kept beside the policy at `path`. It waits for a proof that covers `checkpoint`.
+[[nodiscard]] Result<VoterHistory> fetch_voter_history(NodeClient& client, const Home& home,
+                                                       const std::string& path, std::string_view checkpoint);
 
 // For a service's timer. It also notices a change after which the remaining voters satisfy the old policy. A failure
 // leaves the policy as it is.

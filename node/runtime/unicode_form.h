@@ -8,7 +8,7 @@
 
 namespace circula::node {
 
-enum class UnicodeForm : std::uint8_t { kNfc, kNfkc, kNfkdCaseFolded };
+enum class UnicodeForm : std::uint8_t { kNfc, kNfkc, kNfkdCaseFolded, kNfdCaseFolded };
 
 // Empty if the text is not UTF-8.
 [[nodiscard]] std::string normalised(std::string_view text, UnicodeForm form);

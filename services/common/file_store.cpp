@@ -58,6 +58,10 @@ int seal(int descriptor) {
   return ::fchmod(descriptor, S_IRUSR) != 0 ? -1 : ::futimens(descriptor, times);
 }
 
+bool is_sealed(const struct stat& status) {
+  return status.st_mtim.tv_sec == kStoredTime.tv_sec && status.st_mtim.tv_nsec == 0;
+}
+
 std::string FileStore::path_of(const crypto::Digest& sha256) const {
   return directory_ + "/" + crypto::to_hex(sha256.view());
 }
@@ -117,7 +121,7 @@ Result<ledger::Descriptor> FileStore::open(const StoredFile& file) {
   if (::fstat(opened.number(), &status) != 0 || !S_ISREG(status.st_mode) ||
       static_cast<std::uint64_t>(status.st_size) != file.size_bytes)
     return damaged;
-  if (status.st_mtim.tv_sec == kStoredTime.tv_sec && status.st_mtim.tv_nsec == 0) return opened;
+  if (is_sealed(status)) return opened;
 
   const node::Lock lock(mutex_);
   Rehashed& rehashed = rehashed_[file.sha256];

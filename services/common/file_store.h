@@ -4,6 +4,7 @@
 // Thread rule: any thread and process, but callers must let only one of them add or remove at a time.
 #pragma once
 
+#include <sys/stat.h>
 #include <map>
 
 #include "client/result.h"
@@ -23,6 +24,8 @@ inline constexpr std::size_t kFileNameBytesMax = 200;
 
 // Gives a file the mode and time of a stored one. Returns 0, or -1 with errno.
 [[nodiscard]] int seal(int descriptor);
+// Whether nothing has written to the file since.
+[[nodiscard]] bool is_sealed(const struct stat& status);
 
 struct StoredFile {
   crypto::Digest sha256{};

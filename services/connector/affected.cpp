@@ -37,6 +37,15 @@ std::uint32_t unaccepted_revision(const Deal& deal, const folders::Chain& chain,
 
 }  // namespace
 
+boost::json::value milestones_view(const Result<AffectedMilestones>& milestones) {
+  if (!milestones) return nullptr;
+  boost::json::array view;
+  for (const AffectedMilestone& one : *milestones)
+    view.push_back(
+        boost::json::object{{"contract", one.contract}, {"milestone", one.milestone}, {"buyer", one.buyer}});
+  return view;
+}
+
 Result<AffectedMilestones> milestones_awaiting(NodeClient& client, const Store& store, const std::string& id,
                                                const Publication& file) {
   CIRCULA_TRY(const auto sales, own_sales(client, "/v1/tasks?kind=contract&limit=1000&for="));
@@ -105,19 +114,60 @@ Result<AffectedMilestones> milestones_deprived(NodeClient& client, const Store& 
   return affected;
 }
 
+Result<std::set<std::uint32_t>> revisions_to_withdraw(const folders::FolderStore& store,
+                                                      const folders::Folder& folder, const std::string& path,
+                                                      std::uint64_t n) {
+  if (path.empty() == (n == 0)) return error(Code::E_USAGE, "name either a file's path or a revision");
+  if (path.empty()) {
+    const auto revision = static_cast<std::uint32_t>(std::min<std::uint64_t>(n, UINT32_MAX));
+    if (folder.keeps(revision)) return std::set{revision};
+    return error(Code::E_NOT_FOUND,
+                 UserMessage("revision {} does not exist, or is already withdrawn or pruned", n));
+  }
+  CIRCULA_TRY(auto revisions, store.revisions_with(folder, path));
+  if (!revisions.empty()) return revisions;
+  return error(
+      Code::E_NOT_FOUND,
+      UserMessage("no served revision has {}; give its whole path within the folder", quoted_text(path)));
+}
+
+Result<AffectedMilestones> milestones_reached(NodeClient& client, const std::string& seller,
+                                              const folders::Folder& folder,
+                                              const std::set<std::uint32_t>& revisions) {
+  CIRCULA_TRY(const auto sales, sales_of(client, "/v1/related?kind=contract&limit=1000&to=org/", seller));
+  Subscriptions subscriptions;
+  AffectedMilestones affected;
+  for (const auto& sale : sales) {
+    if ((sale.id != folder.id.id && sold_title(sale.view) != folder.id.id) || sale.state.exchange().empty())
+      continue;
+    CIRCULA_TRY(const auto deal, prove_deal(client, sale.id));
+    CIRCULA_TRY(const bool is_subscription, subscriptions.includes(client, deal, folder));
+    std::uint32_t covered = 0;
+    for (const auto& [n, delivery] : deal.deliveries) {
+      const bool is_period = is_subscription && n > 1;
+      const std::uint32_t last = std::max(delivered_revision(deal, folder.chain, n),
+                                          is_period ? folder.chain.last_before(period_end(deal, n)) : 0);
+      const auto first_withdrawn = revisions.lower_bound(is_period ? covered + 1 : last);
+      if (first_withdrawn != revisions.end() && *first_withdrawn <= last)
+        affected.push_back({deal.id, n, deal.recipient});
+      covered = std::max(covered, last);
+    }
+  }
+  return affected;
+}
+
 Result<std::vector<std::string>> check_pruning(NodeClient& client, folders::FolderStore& store,
                                                const std::string& seller, const folders::FolderId& id,
                                                std::uint32_t before, ledger::Seconds now_s) {
   CIRCULA_TRY(const auto folder, store.folder(id));
   if (folder->chain.newest() == 0)
     return error(Code::E_NOT_FOUND, UserMessage("no folder is published for {}", id.id));
-  if (before > folder->chain.newest())
-    return error(Code::E_USAGE,
-                 UserMessage("the newest revision, {}, cannot be pruned; publish a corrected one first",
-                             folder->chain.newest()));
-  const auto is_lost = [&](std::uint32_t revision) {
-    return revision >= folder->first_kept && revision < before;
-  };
+  if (const std::uint32_t served = folder->chain.newest_served();
+      before > (folder->keeps(served) ? served : folder->chain.newest()))
+    return error(
+        Code::E_USAGE,
+        UserMessage("the newest revision, {}, cannot be pruned; publish a corrected one first", served));
+  const auto is_lost = [&](std::uint32_t revision) { return folder->keeps(revision) && revision < before; };
   CIRCULA_TRY(const auto sales, sales_of(client, "/v1/related?kind=contract&limit=1000&to=org/", seller));
   Subscriptions subscriptions;
   std::vector<std::string> deprived;

@@ -13,6 +13,9 @@ struct AffectedMilestone {
 };
 using AffectedMilestones = std::vector<AffectedMilestone>;
 
+// Null if they could not be listed.
+[[nodiscard]] boost::json::value milestones_view(const Result<AffectedMilestones>& milestones);
+
 // Those that would receive the file at once if it were published for `id`.
 [[nodiscard]] Result<AffectedMilestones> milestones_awaiting(NodeClient& client, const Store& store,
                                                              const std::string& id, const Publication& file);
@@ -24,6 +27,14 @@ using AffectedMilestones = std::vector<AffectedMilestone>;
 [[nodiscard]] Result<AffectedMilestones> milestones_deprived(NodeClient& client, const Store& store,
                                                              const PublicationsById& withdrawn);
 
+// The kept revisions that have this path or, without one, this number. E_NOT_FOUND, E_USAGE.
+[[nodiscard]] Result<std::set<std::uint32_t>> revisions_to_withdraw(const folders::FolderStore& store,
+                                                                    const folders::Folder& folder,
+                                                                    const std::string& path, std::uint64_t n);
+// The milestones that have delivered one of these revisions, or whose subscription has served it.
+[[nodiscard]] Result<AffectedMilestones> milestones_reached(NodeClient& client, const std::string& seller,
+                                                            const folders::Folder& folder,
+                                                            const std::set<std::uint32_t>& revisions);
 // Returns the contracts with a running licence that would lose their newest revision. E_STATE if a milestone that is not
 // yet accepted needs a revision before `before`; E_NOT_FOUND, E_USAGE.
 [[nodiscard]] Result<std::vector<std::string>> check_pruning(NodeClient& client, folders::FolderStore& store,

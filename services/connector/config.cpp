@@ -40,7 +40,8 @@ constexpr node::ConfigKey kConnectorKeys[] = {
      "store."},
     {"s3.region", "string", "us-east-1", "The bucket's region, for request signatures."},
     {"s3.credentials_file", "string", "",
-     "File with the line `ACCESS_KEY:SECRET_KEY`. A change needs no restart."},
+     "File with the line `ACCESS_KEY:SECRET_KEY`, and for temporary credentials a second line with the "
+     "session token. A change needs no restart."},
     service::kLogLevelKey,
     service::kLogFormatKey,
 };

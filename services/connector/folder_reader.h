@@ -1,19 +1,19 @@
 // Serves the revisions that a decision offers: their files, documents and listings.
 //
 // Invariant: a request's path is only looked up in a revision's list, and never reaches the file system.
-// Thread rule: read() from any thread.
+// Thread rule: read() from any thread. Each seller has a lane.
 #pragma once
 
+#include "services/common/lanes.h"
 #include "services/connector/sender.h"
 
 namespace circula::cli::connector {
 
+inline constexpr std::size_t kViewedRevisionsMax = 100;
+
+[[nodiscard]] boost::json::object revision_summary(const folders::Statement& statement);
 // The field `folder` of /v1/access.
 [[nodiscard]] boost::json::object folder_view(const OfferedFolder& offered);
-// An HTML page for a directory, which is empty or ends with a slash. Nothing if it has no files.
-[[nodiscard]] std::optional<std::string> listing_of(const folders::FileList& files,
-                                                    std::string_view directory);
-
 class FolderReader {
  public:
   FolderReader(Site& site, Gate& gate, Sender& sender) : site_(site), gate_(gate), sender_(sender) {}
@@ -25,16 +25,20 @@ class FolderReader {
   // Nothing if it has handed the request to the sender.
   [[nodiscard]] Result<std::optional<node::Response>> respond(const node::Request& request,
                                                               const Gate::Pass& pass,
+                                                              const OfferedFolder& offered,
                                                               const Sender::Answered& done);
-  // Valid until the next call.
-  [[nodiscard]] Result<const folders::FileList*> files_of(const OfferedFolder& offered, std::uint32_t n);
+  // Reports a damaged list, which the recipient must not be told the path of.
+  template <class T>
+  [[nodiscard]] Result<T> checked(const OfferedFolder& offered, Result<T> read) {
+    const std::string& id = offered.folder->id.id;
+    site_.problems.report("lists/" + id, ProblemKind::kDamagedStore, id, read);
+    return read ? std::move(read) : damaged_store();
+  }
 
   Site& site_;
   Gate& gate_;
   Sender& sender_;
-  std::map<crypto::Digest, folders::FileList> lists_;  // by statement
-  std::size_t listed_files_ = 0;
-  node::Worker worker_{"folders"};
+  service::Lanes lanes_{8};
 };
 
 }  // namespace circula::cli::connector

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <thread>
 
+#include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/trade/monthly.h"
 #include "node/runtime/clock.h"
@@ -32,6 +33,15 @@ bool awaits_month(const Decision& decision) {
          decision.api.error().code == Code::E_UNAVAILABLE;
 }
 
+std::map<std::string, Revocations> by_deal(const std::map<std::string, Seconds>& stored) {
+  std::map<std::string, Revocations> deals;
+  for (const auto& [id, before_s] : stored) {
+    const std::size_t dot = id.find('.');
+    deals[id.substr(0, dot)][dot == std::string::npos ? "" : id.substr(dot + 1)] = before_s;
+  }
+  return deals;
+}
+
 Error ledger_unreachable() { return error(Code::E_UNAVAILABLE, "the connector cannot reach the ledger"); }
 Error connector_busy() {
   return error(Code::E_UNAVAILABLE, "the connector has too many new tokens to check");
@@ -39,11 +49,11 @@ Error connector_busy() {
 
 }  // namespace
 
-Gate::Gate(Site& site, std::map<std::string, Seconds> revocations)
+Gate::Gate(Site& site, const std::map<std::string, Seconds>& revocations)
     : site_(site),
       refreshing_judge_(site),
       admitting_judge_(site),
-      revocations_(std::move(revocations)),
+      revocations_(by_deal(revocations)),
       admitter_("admit"),
       refresher_(
           "refresh",
@@ -79,9 +89,11 @@ Result<void> Gate::check_unrevoked(const Token& token) const {
     return error(Code::E_UNAVAILABLE, "the connector's list of this deal's revoked keys is damaged");
   if (site_.named_keys.is_revoked(token)) return error(Code::E_SESSION, "the recipient has revoked this key");
   const auto revoked = revocations_.find(token.subject);
-  if (revoked == revocations_.end() || token.issued_s >= revoked->second) return {};
+  if (revoked == revocations_.end()) return {};
+  const Seconds before_s = revoked->second.before_s(crypto::to_hex(token.key.view()));
+  if (token.issued_s >= before_s) return {};
   return error(Code::E_SESSION, UserMessage("the recipient has revoked all tokens made before {}",
-                                            ledger::format_time(revoked->second)));
+                                            ledger::format_time(before_s)));
 }
 
 void Gate::admit(std::string_view text, Scope scope, const std::string& client, const Admitted& done) {
@@ -227,23 +239,30 @@ Result<DecisionPtr> Gate::check(const Pass& pass, Way way) {
                UserMessage("access ended at {}", ledger::format_time(permission->end_s)));
 }
 
-Result<Seconds> Gate::check_recipient(const Pass& pass) const {
+Result<Gate::Recipient> Gate::check_recipient(const Pass& pass) const {
   const node::Lock lock(mutex_);
-  CIRCULA_TRY(Result<void>(pass.entry->decision->key));
+  const Decision& decision = *pass.entry->decision;
+  CIRCULA_TRY(Result<void>(decision.key));
   const auto known = revocations_.find(pass.token.subject);
-  return known == revocations_.end() ? 0 : known->second;
+  return Recipient{
+      known == revocations_.end() ? Revocations() : known->second,
+      decision.is_system_key ? std::optional(crypto::to_hex(pass.token.key.view())) : std::nullopt};
 }
 
-Result<Seconds> Gate::revoke(const Pass& pass) {
+Result<Gate::Recipient> Gate::revoke(const Pass& pass) {
   const node::Lock saving(saving_mutex_);
   const std::string& subject = pass.token.subject;
-  CIRCULA_TRY(const Seconds latest_s, check_recipient(pass));
-  if (latest_s >= pass.token.before_s) return latest_s;
-  const auto saved = site_.store.save_revocation(subject, pass.token.before_s);
+  CIRCULA_TRY(auto recipient, check_recipient(pass));
+  const std::string signer = recipient.only_signer.value_or("");
+  if (recipient.revoked.before_s(signer) >= pass.token.before_s) return recipient;
+  const auto saved =
+      site_.store.save_revocation(signer.empty() ? subject : subject + "." + signer, pass.token.before_s);
   site_.problems.report("revocations", ProblemKind::kDamagedStore, subject, saved);
   if (!saved) return error(Code::E_UNAVAILABLE, "the connector cannot store the revocation");
+  recipient.revoked[signer] = pass.token.before_s;
   const node::Lock lock(mutex_);
-  return revocations_[subject] = pass.token.before_s;
+  revocations_[subject] = recipient.revoked;
+  return recipient;
 }
 
 std::optional<std::uint64_t> Gate::ledger_age_ms() const {

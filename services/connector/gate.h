@@ -33,18 +33,20 @@ class Gate {
   using Admitted = std::function<void(const Result<Pass>&)>;
   using Way = Result<ledger::Permission> Decision::*;
 
-  Gate(Site& site, std::map<std::string, Seconds> revocations);
+  Gate(Site& site, const std::map<std::string, Seconds>& revocations);
 
   // Calls back at once, or on another thread after a lookup or the start of a metered month. `client` is the address
   // that shares a limit of lookups.
   void admit(std::string_view token, Scope scope, const std::string& client, const Admitted& done);
   // The current decision, if it allows `way` now.
   [[nodiscard]] Result<DecisionPtr> check(const Pass& pass, Way way);
-  // For the management of tokens, which only restricts, and so works during a freeze or an outage. Returns the deal's
-  // latest revocation, or 0.
-  [[nodiscard]] Result<Seconds> check_recipient(const Pass& pass) const;
-  // Returns the latest revocation of the deal.
-  [[nodiscard]] Result<Seconds> revoke(const Pass& pass);
+  struct Recipient {
+    Revocations revoked;
+    std::optional<std::string> only_signer;  // a system key, which affects only its own tokens
+  };
+  // For the management of tokens, which only restricts, and so works during a freeze or an outage.
+  [[nodiscard]] Result<Recipient> check_recipient(const Pass& pass) const;
+  [[nodiscard]] Result<Recipient> revoke(const Pass& pass);
 
   // Since a node last answered; nothing before the first answer.
   [[nodiscard]] std::optional<std::uint64_t> ledger_age_ms() const;
@@ -77,7 +79,7 @@ class Gate {
   std::map<Claimant, std::shared_ptr<Entry>> entries_ CIRCULA_GUARDED_BY(mutex_);
   std::deque<Lookup> lookups_ CIRCULA_GUARDED_BY(mutex_);
   std::vector<std::pair<Pass, Admitted>> held_ CIRCULA_GUARDED_BY(mutex_);
-  std::map<std::string, Seconds> revocations_ CIRCULA_GUARDED_BY(mutex_);
+  std::map<std::string, Revocations> revocations_ CIRCULA_GUARDED_BY(mutex_);
   std::optional<std::uint64_t> answered_ms_ CIRCULA_GUARDED_BY(mutex_);
   std::atomic<bool> is_stopping_ = false;
   node::Worker admitter_, refresher_;

@@ -4,19 +4,20 @@
 
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
+#include "ledger/format/json_text.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
 #include "services/connector/affected.h"
+#include "services/connector/folder_reader.h"
 
 namespace circula::cli::connector {
 namespace {
 
-constexpr std::size_t kClerks = 4;
 constexpr std::size_t kTurnsMax = 8;
 constexpr std::size_t kAdmissionsMax = 10'000;
 // The longest list, as a JSON string.
-constexpr std::size_t kUploadBodyBytesMax = folders::kSumsBytesMax + 65'536;
-constexpr std::size_t kUploadBodies = 8;
+constexpr std::size_t kUploadBodyBytesMax = folders::kSumsBytesMax + folders::kFilesMax + 65'536;
+constexpr std::size_t kUploadBodies = 4;
 constexpr Seconds kStatementSkewSeconds = 300;
 
 // A seller must not learn the addresses of the nodes or the paths of the store, so such details go to the log.
@@ -40,11 +41,11 @@ node::Response hosting_response(const Result<boost::json::object>& answer, const
   return response;
 }
 
-Result<boost::json::object> body_of(const node::Request& request) {
-  boost::system::error_code failed;
-  boost::json::value body = boost::json::parse(crypto::as_text(request.body), failed);
-  if (failed || !body.is_object()) return error(Code::E_REQUEST, "the body must be a JSON object");
-  return std::move(body.get_object());
+Result<boost::json::object> body_of(const node::Request& request, std::size_t values_max = 16) {
+  auto body = ledger::parse_json(crypto::as_text(request.body), {}, values_max);
+  if (!body) return error(Code::E_REQUEST, body.error().detail);
+  if (!body->is_object()) return error(Code::E_REQUEST, "the body must be a JSON object");
+  return std::move(body->get_object());
 }
 
 Result<std::uint64_t> query_number(const node::Request& request, const std::string& name,
@@ -67,15 +68,7 @@ Result<folders::FolderId> folder_named(const Token& token, const Publisher& publ
 }  // namespace
 
 Hosting::Hosting(Site& site) : site_(site), bodies_(kUploadBodyBytesMax, kUploadBodies) {
-  for (std::size_t n = 0; n < kClerks; ++n) clerks_.emplace_back(site);
   sweeper_.post([] {});
-}
-
-// Each task looks its clerk up, so all stop before any is destroyed.
-Hosting::~Hosting() {
-  sweeper_.stop();
-  door_.stop();
-  for (Clerk& clerk : clerks_) clerk.worker.stop();
 }
 
 void Hosting::attach(std::vector<node::Route>& routes, node::HttpOptions& options) {
@@ -104,7 +97,15 @@ void Hosting::attach(std::vector<node::Route>& routes, node::HttpOptions& option
         kPublic,
         "Prune earlier revisions",
         admitting(&Hosting::prune),
-        {version, {"before", "the first revision to keep", "", true}, {"dry_run", "1 to change nothing"}}}});
+        {version, {"before", "the first revision to keep", "", true}, {"dry_run", "1 to change nothing"}}},
+       {Method::post,
+        "/v1/withdrawals",
+        kPublic,
+        "Withdraw revisions",
+        admitting(&Hosting::withdraw),
+        {version, {"dry_run", "1 to change nothing"}}},
+       {Method::delete_, "/v1/uploads", kPublic, "Delete the unused uploads",
+        admitting(&Hosting::delete_uploads)}});
   options.limits.body_bytes = kUploadBodyBytesMax;
   options.limits.bodies_bytes = bodies_.bytes_max() + options.limits.connections * node::kSmallBodyBytes;
   options.reserve_body = [this](std::string_view authorization, std::size_t bytes) -> std::shared_ptr<void> {
@@ -163,13 +164,24 @@ std::shared_ptr<void> Hosting::take_turn(const std::string& who) {
           }};
 }
 
-Hosting::Clerk& Hosting::clerk_of(const std::string& seller) {
-  return clerks_[std::hash<std::string>()(seller) % clerks_.size()];
+Result<boost::json::object> Hosting::answer(Serve serve, const node::Request& request, const Token& token) {
+  std::list<Uplink> taken;
+  {
+    const node::Lock lock(mutex_);
+    if (idle_uplinks_.empty()) idle_uplinks_.emplace_back(site_, kWorkTimeout);
+    taken.splice(taken.end(), idle_uplinks_, idle_uplinks_.begin());
+  }
+  const auto publisher = admit(taken.front().client, token);
+  auto result = publisher ? (this->*serve)({request, token, *publisher, taken.front()}) : publisher.error();
+  const node::Lock lock(mutex_);
+  idle_uplinks_.splice(idle_uplinks_.begin(), taken);
+  return result;
 }
 
 folders::Uploads& Hosting::uploads_of(const std::string& seller) {
   const folders::Quota quota{site_.config.hosting.quota_of(seller), site_.config.hosting.file_bytes};
-  return clerk_of(seller).uploads.try_emplace(seller, site_.folders.of(seller), quota).first->second;
+  const node::Lock lock(mutex_);
+  return uploads_.try_emplace(seller, site_.folders.of(seller), quota).first->second;
 }
 
 node::Handler Hosting::admitting(Serve serve) {
@@ -182,35 +194,33 @@ node::Handler Hosting::admitting(Serve serve) {
     const auto token = token_of(*request);
     if (!token) return done(token.error());
 
-    const auto hand_to_clerk = [this, serve, request, done, busy, token = *token](const std::string& seller) {
+    const auto hand_to_lane = [this, serve, request, done, busy, token = *token](const std::string& seller) {
       const auto turn = take_turn(seller);
       if (!turn) return done(busy);
-      Clerk& clerk = clerk_of(seller);
-      clerk.worker.post([this, serve, request, done, token, turn, &clerk] {
-        const auto publisher = admit(clerk.uplink.client, token);
-        done(publisher ? (this->*serve)({*request, token, *publisher, clerk}) : publisher.error());
-      });
+      lanes_.post(seller,
+                  [this, serve, request, done, token, turn] { done(answer(serve, *request, token)); });
     };
-    if (const auto known = admission_of(*token)) return hand_to_clerk(known->publisher.seller);
+    if (const auto known = admission_of(*token)) return hand_to_lane(known->publisher.seller);
     const auto turn = take_turn(request->remote);
     if (!turn) return done(busy);
-    door_.post([this, done, hand_to_clerk, turn, token = *token] {
+    door_.post([this, done, hand_to_lane, turn, token = *token] {
       const auto publisher = admit(door_uplink_.client, token);
-      publisher ? hand_to_clerk(publisher->seller) : done(publisher.error());
+      publisher ? hand_to_lane(publisher->seller) : done(publisher.error());
     });
   };
 }
 
-Result<std::uint64_t> Hosting::measure(const std::string& seller) {
-  CIRCULA_TRY(const auto used, site_.folders.of(seller).used_bytes());
+Result<folders::Usage> Hosting::measure(const std::string& seller) {
+  CIRCULA_TRY(const auto used, uploads_of(seller).usage());
   const node::Lock lock(mutex_);
-  return usage_[seller] = used;
+  usage_[seller] = used.total_bytes;
+  return used;
 }
 
 void Hosting::sweep() {
   const auto sellers = site_.folders.sellers();
   for (const std::string& seller : sellers ? *sellers : std::vector<std::string>()) {
-    clerk_of(seller).worker.post([this, seller] {
+    lanes_.post(seller, [this, seller] {
       const auto swept = uploads_of(seller).sweep(wall_seconds());
       site_.problems.report("sweep/" + seller, ProblemKind::kDamagedStore, seller,
                             swept ? measure(seller) : swept.error());
@@ -221,25 +231,31 @@ void Hosting::sweep() {
 Result<boost::json::object> Hosting::describe(const Call& call) {
   const std::string& seller = call.publisher.seller;
   CIRCULA_TRY(const auto used, measure(seller));
-  CIRCULA_TRY(const auto now_s, call.clerk.uplink.now_s());
+  CIRCULA_TRY(const auto now_s, call.uplink.now_s());
   boost::json::object answer{{"quota_bytes", site_.config.hosting.quota_of(seller)},
-                             {"used_bytes", used},
+                             {"used_bytes", used.total_bytes},
+                             {"unused_bytes", used.unused_bytes},
                              {"file_bytes_max", site_.config.hosting.file_bytes},
                              {"time_s", now_s}};
   if (call.publisher.versions == 0) return answer;
   CIRCULA_TRY(const auto version, query_number(call.request, "version", call.publisher.versions));
   CIRCULA_TRY(const auto id, folder_named(call.token, call.publisher, version));
-  CIRCULA_TRY(check_hostable(call.clerk.uplink.client, id));
+  CIRCULA_TRY(check_hostable(call.uplink.client, id));
   answer["version"] = version;
   folders::FolderStore& store = site_.folders.of(seller);
   CIRCULA_TRY(const auto folder, store.folder(id));
   if (folder->chain.newest() == 0) return answer;
   CIRCULA_TRY(answer["statement"], read_text(store.statement_path(id, folder->chain.newest())));
+  answer["withdrawn"] = boost::json::value_from(folder->chain.withdrawn);
+  boost::json::array& revisions = answer["revisions"].emplace_array();
+  for (std::uint32_t n = folder->chain.newest(); n != 0 && revisions.size() < kViewedRevisionsMax; --n) {
+    if (folder->keeps(n)) revisions.push_back(revision_summary(*folder->chain.at(n)));
+  }
   return answer;
 }
 
 Result<boost::json::object> Hosting::plan_uploads(const Call& call) {
-  CIRCULA_TRY(const auto body, body_of(call.request));
+  CIRCULA_TRY(const auto body, body_of(call.request, 3 * folders::kFilesMax + 16));
   const Error malformed =
       error(Code::E_REQUEST,
             UserMessage("files must list 1 to {} objects with sha256 and size_bytes", folders::kFilesMax));
@@ -277,8 +293,8 @@ Result<boost::json::object> Hosting::publish(const Call& call) {
     return error(Code::E_ROLE, "the statement must have the token's chain, product and key");
   if (!call.publisher.is_executive && statement.labels.publisher != statement.key)
     return error(Code::E_ROLE, "only an officer or CDO key can name another publisher");
-  CIRCULA_TRY(check_hostable(call.clerk.uplink.client, id));
-  CIRCULA_TRY(const auto now_s, call.clerk.uplink.now_s());
+  CIRCULA_TRY(check_hostable(call.uplink.client, id));
+  CIRCULA_TRY(const auto now_s, call.uplink.now_s());
   CIRCULA_TRY(const auto folder, site_.folders.of(seller).folder(id));
   if (folder->chain.number_of(statement.digest.text()) == 0 &&
       std::abs(statement.time_s - now_s) > kStatementSkewSeconds)
@@ -292,6 +308,7 @@ Result<boost::json::object> Hosting::publish(const Call& call) {
       if (claimant.subject == id.id && !admission.publisher.is_executive) admission.asked_ms = 0;
     }
   }
+  site_.missing.forget(id.id, id.version);
   CIRCULA_TRY(measure(seller));
   return boost::json::object{{"revision", statement.n}};
 }
@@ -303,9 +320,9 @@ Result<boost::json::object> Hosting::prune(const Call& call) {
   CIRCULA_TRY(const auto id, folder_named(call.token, call.publisher, version));
   CIRCULA_TRY(const auto typed, query_number(call.request, "before"));
   const auto before = static_cast<std::uint32_t>(std::min<std::uint64_t>(typed, UINT32_MAX));
-  CIRCULA_TRY(const auto now_s, call.clerk.uplink.now_s());
+  CIRCULA_TRY(const auto now_s, call.uplink.now_s());
   folders::FolderStore& store = site_.folders.of(seller);
-  CIRCULA_TRY(const auto deprived, check_pruning(call.clerk.uplink.client, store, seller, id, before, now_s));
+  CIRCULA_TRY(const auto deprived, check_pruning(call.uplink.client, store, seller, id, before, now_s));
   boost::json::object answer{{"deprived", boost::json::value_from(deprived)}};
   if (call.request.query_value("dry_run").value_or("0") != "0") return answer;
   CIRCULA_TRY(const auto pruned, store.prune(id, before));
@@ -314,6 +331,36 @@ Result<boost::json::object> Hosting::prune(const Call& call) {
   CIRCULA_TRY(measure(seller));
   answer.insert({{"revisions", pruned.revisions}, {"size_bytes", pruned.size_bytes}});
   return answer;
+}
+
+Result<boost::json::object> Hosting::withdraw(const Call& call) {
+  const std::string& seller = call.publisher.seller;
+  if (!call.publisher.is_executive)
+    return error(Code::E_ROLE, "only an officer or CDO key can withdraw or delete");
+  CIRCULA_TRY(const auto body, body_of(call.request));
+  CIRCULA_TRY(const auto version, query_number(call.request, "version", call.publisher.versions));
+  CIRCULA_TRY(const auto id, folder_named(call.token, call.publisher, version));
+  folders::FolderStore& store = site_.folders.of(seller);
+  CIRCULA_TRY(const auto folder, store.folder(id));
+  CIRCULA_TRY(const auto revisions,
+              revisions_to_withdraw(store, *folder, text_at(body, "path"), number_at(body, "revision")));
+  boost::json::object answer{{"revisions", boost::json::value_from(revisions)}};
+  if (call.request.query_value("dry_run").value_or("0") != "0") return answer;
+  CIRCULA_TRY(Closures(site_.config.store).withdraw(store, seller, id, revisions));
+  site_.missing.search_soon();
+  CIRCULA_TRY(uploads_of(seller).sweep(wall_seconds()));
+  CIRCULA_TRY(measure(seller));
+  answer["delivered"] = milestones_view(milestones_reached(call.uplink.client, seller, *folder, revisions));
+  return answer;
+}
+
+Result<boost::json::object> Hosting::delete_uploads(const Call& call) {
+  if (!call.publisher.is_executive)
+    return error(Code::E_ROLE, "only an officer or CDO key can withdraw or delete");
+  CIRCULA_TRY(const auto before, measure(call.publisher.seller));
+  CIRCULA_TRY(uploads_of(call.publisher.seller).delete_all());
+  CIRCULA_TRY(measure(call.publisher.seller));
+  return boost::json::object{{"size_bytes", before.unused_bytes}};
 }
 
 }  // namespace circula::cli::connector

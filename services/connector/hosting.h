@@ -1,14 +1,15 @@
 // The routes by which sellers upload to a hosting connector (docs/reference/folders.md, "Routes for sellers").
 //
 // Thread rule: as for all handlers. One thread admits new keys, so that strangers cannot delay an upload. Each seller's
-// requests then run in order, on one of several clerks.
+// requests then run in order, in a lane of its own.
 #pragma once
 
-#include <deque>
+#include <list>
 
 #include "node/http/http_server.h"
 #include "node/runtime/worker.h"
 #include "services/common/body_pool.h"
+#include "services/common/lanes.h"
 #include "services/connector/judge.h"
 #include "services/connector/publishers.h"
 #include "services/folders/uploads.h"
@@ -20,9 +21,6 @@ class Hosting {
   using Usage = std::map<std::string, std::uint64_t>;  // bytes by seller
 
   explicit Hosting(Site& site);
-  Hosting(const Hosting&) = delete;
-  Hosting& operator=(const Hosting&) = delete;
-  ~Hosting();
 
   // Adds its routes and its limits on bodies, which refer to this object.
   void attach(std::vector<node::Route>& routes, node::HttpOptions& options);
@@ -30,18 +28,11 @@ class Hosting {
   [[nodiscard]] Usage usage() const;
 
  private:
-  struct Clerk {
-    explicit Clerk(const Site& site) : uplink(site, kWorkTimeout) {}
-
-    Uplink uplink;
-    std::map<std::string, folders::Uploads> uploads;  // by seller
-    node::Worker worker{"uploads"};
-  };
   struct Call {
     const node::Request& request;
     const Token& token;
     const Publisher& publisher;
-    Clerk& clerk;
+    Uplink& uplink;
   };
   using Serve = Result<boost::json::object> (Hosting::*)(const Call&);
   struct Admission {
@@ -55,9 +46,11 @@ class Hosting {
   [[nodiscard]] Result<Publisher> admit(NodeClient& client, const Token& token);
   // Null if `who` has too many requests waiting. Otherwise the request counts until the pointer is destroyed.
   [[nodiscard]] std::shared_ptr<void> take_turn(const std::string& who);
-  [[nodiscard]] Clerk& clerk_of(const std::string& seller);
+  [[nodiscard]] Result<boost::json::object> answer(Serve serve, const node::Request& request,
+                                                   const Token& token);
+  // These two run in the seller's lane.
   [[nodiscard]] folders::Uploads& uploads_of(const std::string& seller);
-  [[nodiscard]] Result<std::uint64_t> measure(const std::string& seller);
+  [[nodiscard]] Result<folders::Usage> measure(const std::string& seller);
   void sweep();
 
   [[nodiscard]] Result<boost::json::object> describe(const Call& call);
@@ -65,6 +58,8 @@ class Hosting {
   [[nodiscard]] Result<boost::json::object> append_part(const Call& call);
   [[nodiscard]] Result<boost::json::object> publish(const Call& call);
   [[nodiscard]] Result<boost::json::object> prune(const Call& call);
+  [[nodiscard]] Result<boost::json::object> withdraw(const Call& call);
+  [[nodiscard]] Result<boost::json::object> delete_uploads(const Call& call);
 
   Site& site_;
   service::BodyPool bodies_;
@@ -72,7 +67,9 @@ class Hosting {
   std::map<Claimant, Admission> admissions_ CIRCULA_GUARDED_BY(mutex_);
   std::map<std::string, std::size_t> turns_ CIRCULA_GUARDED_BY(mutex_);  // by seller or address
   Usage usage_ CIRCULA_GUARDED_BY(mutex_);
-  std::deque<Clerk> clerks_;
+  std::map<std::string, folders::Uploads> uploads_ CIRCULA_GUARDED_BY(mutex_);  // by seller
+  std::list<Uplink> idle_uplinks_ CIRCULA_GUARDED_BY(mutex_);
+  service::Lanes lanes_{8};
   Uplink door_uplink_{site_, kDecisionTimeout};
   node::Worker door_{"publishers"};
   node::Worker sweeper_{"sweep", [this] { sweep(); }, std::chrono::hours(1)};

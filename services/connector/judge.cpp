@@ -63,7 +63,10 @@ Result<const Publications*> Judge::published_for(const std::string& id) {
 
 Result<void> Judge::identify(const Question& question, api::Entitlement entitlement,
                              api::EntitlementsKeysItem key, bool may_prove, Decision& decision) {
-  if (question.previous) decision.deal = question.previous->deal;
+  if (question.previous) {
+    decision.deal = question.previous->deal;
+    decision.is_system_key = question.previous->is_system_key;
+  }
   CIRCULA_TRY(check_allowed(key));
   const std::string provider = entitlement.provider();
   if (!site_.serves(provider) || entitlement.recipient() != key.oid()) return foreign_token();
@@ -71,8 +74,14 @@ Result<void> Judge::identify(const Question& question, api::Entitlement entitlem
 
   const auto prove = [&]() -> Result<Deal> {
     CIRCULA_TRY(auto deal, prove_deal(uplink_.client, question.claimant.subject));
-    CIRCULA_TRY(const auto owner,
-                decision.deal ? deal.recipient : prove_key_owner(uplink_.client, question.claimant.key));
+    std::string owner = deal.recipient;
+    if (!decision.deal) {
+      CIRCULA_TRY(const auto state, proven_fields<ledger::proto::KeyState>(
+                                        uplink_.client, ledger::key_key(question.claimant.key)));
+      if (!state || state->usage() == ledger::proto::KEY_USAGE_AUDIT) return contradicted_node();
+      owner = state->oid();
+      decision.is_system_key = state->usage() == ledger::proto::KEY_USAGE_SYSTEM;
+    }
     if (deal.provider == provider && deal.recipient == owner) return deal;
     return contradicted_node();
   };

@@ -30,7 +30,7 @@ struct OfferedFolder {
   folders::FolderPtr folder;
   Readable readable;
 
-  [[nodiscard]] bool is_pruned(std::uint32_t n) const { return n < folder->first_kept; }
+  [[nodiscard]] bool serves(std::uint32_t n) const { return readable.contains(n) && folder->keeps(n); }
 };
 
 struct Decision {
@@ -39,6 +39,7 @@ struct Decision {
   bool is_scripted = false;          // then `time_s` is the only clock
   std::shared_ptr<const Deal> deal;  // null unless the key is proven to be its recipient's
   Result<void> key;                  // whether the key can act for the recipient now
+  bool is_system_key = true;         // which can revoke only its own tokens
   std::string title;
   Result<ledger::Permission> files, api;
   std::vector<OfferedFile> offered;

@@ -22,8 +22,8 @@ bool has_id_and_name(const Token& token) {
 }  // namespace
 
 NamedKeys::Key NamedKeys::Key::from(const boost::json::object& view) {
-  return {text_at(view, "id"), text_at(view, "name"), signed_at(view, "issued_s"),
-          signed_at(view, "expires_s"), flag_at(view, "revoked")};
+  return {text_at(view, "id"),          text_at(view, "name"),    signed_at(view, "issued_s"),
+          signed_at(view, "expires_s"), flag_at(view, "revoked"), text_at(view, "signer")};
 }
 
 boost::json::object NamedKeys::Key::json() const {
@@ -32,6 +32,7 @@ boost::json::object NamedKeys::Key::json() const {
                            {"issued_s", std::to_string(issued_s)},
                            {"expires_s", std::to_string(expires_s)}};
   if (is_revoked) view["revoked"] = true;
+  if (!signer.empty()) view["signer"] = signer;
   return view;
 }
 
@@ -62,52 +63,58 @@ bool NamedKeys::is_revoked(const Token& token) const {
          });
 }
 
-std::vector<NamedKeys::Key> NamedKeys::current(const std::string& deal, Seconds before_s) const {
+std::vector<NamedKeys::Key> NamedKeys::current(const std::string& deal, const Revocations& revoked) const {
   const node::Lock lock(mutex_);
   const auto known = keys_.find(deal);
   std::vector<Key> keys = known == keys_.end() ? std::vector<Key>() : known->second;
   // A running download outlives its token.
   const Seconds forgotten_s = wall_seconds() - ledger::kSecondsPerDay;
-  std::erase_if(keys, [&](const Key& key) { return key.issued_s < before_s || key.expires_s < forgotten_s; });
+  std::erase_if(keys, [&](const Key& key) {
+    return key.issued_s < revoked.before_s(key.signer) || key.expires_s < forgotten_s;
+  });
   return keys;
 }
 
-boost::json::array NamedKeys::usable(const std::string& deal, Seconds before_s) const {
+boost::json::array NamedKeys::usable(const std::string& deal, const Revocations& revoked) const {
   boost::json::array views;
-  for (const Key& key : current(deal, before_s)) {
+  for (const Key& key : current(deal, revoked)) {
     if (!key.is_revoked && wall_seconds() < key.expires_s) views.push_back(key.json());
   }
   return views;
 }
 
-Result<void> NamedKeys::add(const Token& token, Seconds before_s) {
+Result<void> NamedKeys::add(const Token& token, const Revocations& revoked) {
   if (!has_id_and_name(token))
     return error(
         Code::E_SESSION,
         UserMessage("a named key needs the claims jti, of {} hex digits, and name, of up to {} bytes",
                     kApiKeyIdDigits, kApiKeyNameBytesMax));
-  std::vector<Key> keys = current(token.subject, before_s);
+  std::vector<Key> keys = current(token.subject, revoked);
   if (std::ranges::count(keys, token.id, &Key::id) != 0) return {};
   if (keys.size() >= kNamedKeysMax)
     return error(
         Code::E_LIMIT,
         UserMessage("a deal can have {} named keys, including revoked ones; revoke all older keys first",
                     kNamedKeysMax));
-  keys.push_back({token.id, token.name, token.issued_s, token.expires_s});
+  keys.push_back(
+      {token.id, token.name, token.issued_s, token.expires_s, false, crypto::to_hex(token.key.view())});
   return save(token.subject, std::move(keys));
 }
 
-Result<void> NamedKeys::revoke(const std::string& deal, const std::string& id, Seconds before_s) {
-  std::vector<Key> keys = current(deal, before_s);
+Result<void> NamedKeys::revoke(const std::string& deal, const std::string& id,
+                               const std::optional<std::string>& only_signer, const Revocations& revoked) {
+  std::vector<Key> keys = current(deal, revoked);
   const auto key = std::ranges::find(keys, id, &Key::id);
   if (key == keys.end()) return error(Code::E_NOT_FOUND, "the deal has no such key; it may have expired");
+  if (only_signer && key->signer != only_signer)
+    return error(Code::E_ROLE, "a system key can revoke only the keys that it has signed; use a CDO key");
   key->is_revoked = true;
   CIRCULA_TRY(save(deal, keys));
   return closures_.add_key(deal, key->json());
 }
 
 Result<void> NamedKeys::revoke_again(const std::string& deal, const boost::json::object& key) {
-  std::vector<Key> keys = current(deal, 0);
+  std::vector<Key> keys = current(deal, {});
   const Key revoked = Key::from(key);
   std::erase_if(keys, [&](const Key& one) { return one.id == revoked.id; });
   keys.push_back(revoked);

@@ -49,6 +49,12 @@ struct Problem {
                "replacement, or contact the provider if you can no longer reject it");
 }
 
+[[nodiscard]] inline Error withdrawn_revision(std::uint64_t n) {
+  return error(Code::E_NOT_FOUND,
+               UserMessage("revision {} was withdrawn; delete any copy, and reject the delivery to receive a "
+                           "replacement, or contact the provider if you can no longer reject it",
+                           n));
+}
 [[nodiscard]] inline Error contradicted_node() {
   return ledger::proof_error("the proofs contradict the node's entitlement; use another node");
 }

@@ -77,7 +77,7 @@ std::vector<node::Route> Routes::table() {
        admitting("keys", Scope::kKeys, &Routes::manage_keys)},
       {Method::get, "/v1/updates/{seller}/{product}/{version}", Visibility::public_,
        "Report when a product's folder last changed", visiting(&Routes::last_update)},
-      {Method::get, "/v1/missing", Visibility::public_, "List the hosted listings whose files are missing",
+      {Method::get, "/v1/missing", Visibility::public_, "List what hosted products have lost",
        visiting(&Routes::list_missing)},
       {Method::get, "/v1/served/{seller}/{contract}/{product}/{digest}", Visibility::public_,
        "Confirm that a delivered file can still be downloaded", visiting(&Routes::confirm_served)},
@@ -104,7 +104,9 @@ std::vector<node::Route> Routes::table() {
 
 node::Handler Routes::visiting(Result<Response> (Routes::*answer)(const Request&)) {
   return [this, answer](const Request& request, const node::Respond& respond) {
-    visitors_.post([this, answer, request, respond] {
+    const auto seller = request.params.find("seller");
+    const bool has_seller = seller != request.params.end() && site_.folders.has(seller->second);
+    visitors_.post(has_seller ? seller->second : "", [this, answer, request, respond] {
       auto response = (this->*answer)(request);
       respond(response ? std::move(*response) : refusal_response(response.error(), request.trace));
     });
@@ -257,11 +259,7 @@ Result<Response> Routes::confirm_served(const Request& request) {
 }
 
 Result<Response> Routes::list_missing(const Request& /*request*/) {
-  boost::json::array listings;
-  for (const MissingStock::Item& item : site_.missing.all(site_))
-    listings.push_back(
-        boost::json::object{{"listing", item.listing}, {"product", item.product}, {"seller", item.seller}});
-  return json_response({{"listings", std::move(listings)}});
+  return json_response(site_.missing.view());
 }
 
 Result<Response> Routes::last_update(const Request& request) {
@@ -276,26 +274,28 @@ Result<Response> Routes::last_update(const Request& request) {
     if (std::to_string(id.version) != request.params.at("version")) continue;
     const auto folder = store.folder(id);
     if (!folder || (*folder)->chain.all().empty()) return damaged_store();
-    return json_response({{"time_s", std::to_string((*folder)->chain.all().back().time_s)}});
+    if (const auto* newest = (*folder)->chain.at((*folder)->chain.newest_served()))
+      return json_response({{"time_s", std::to_string(newest->time_s)}});
   }
   return unknown;
 }
 
 Result<Response> Routes::keys_after(node::Method method, const std::string& id, const Gate::Pass& pass) {
   const Token& token = pass.token;
-  CIRCULA_TRY(const Seconds before_s, gate_.check_recipient(pass));
+  CIRCULA_TRY(const auto recipient, gate_.check_recipient(pass));
   NamedKeys& keys = site_.named_keys;
   Result<void> changed;
-  if (method == node::Method::post) changed = keys.add(token, before_s);
-  if (method == node::Method::delete_) changed = keys.revoke(token.subject, id, before_s);
-  constexpr Code kCallersFaults[] = {Code::E_SESSION, Code::E_LIMIT, Code::E_NOT_FOUND};
+  if (method == node::Method::post) changed = keys.add(token, recipient.revoked);
+  if (method == node::Method::delete_)
+    changed = keys.revoke(token.subject, id, recipient.only_signer, recipient.revoked);
+  constexpr Code kCallersFaults[] = {Code::E_SESSION, Code::E_LIMIT, Code::E_NOT_FOUND, Code::E_ROLE};
   if (!changed && std::ranges::count(kCallersFaults, changed.error().code) != 0) return changed.error();
   if (method != node::Method::get)
     site_.problems.report("keys", ProblemKind::kDamagedStore, token.subject, changed);
   if (!changed) return error(Code::E_UNAVAILABLE, "the connector cannot store the change");
   // The holder of one API key must not learn of the others.
   if (method == node::Method::post) return json_response({{"id", token.id}});
-  return json_response({{"keys", keys.usable(token.subject, before_s)}});
+  return json_response({{"keys", keys.usable(token.subject, recipient.revoked)}});
 }
 
 void Routes::manage_keys(const Request& request, const Gate::Pass& pass, const Answered& done) {
@@ -305,9 +305,12 @@ void Routes::manage_keys(const Request& request, const Gate::Pass& pass, const A
 
 void Routes::revoke(const Request& /*request*/, const Gate::Pass& pass, const Answered& done) {
   revoker_.post([this, pass, done] {
-    const auto before_s = gate_.revoke(pass);
-    if (!before_s) return done(before_s.error());
-    done(json_response({{"subject", pass.token.subject}, {"before_s", std::to_string(*before_s)}}));
+    const auto recipient = gate_.revoke(pass);
+    if (!recipient) return done(recipient.error());
+    const Seconds before_s = recipient->revoked.before_s(recipient->only_signer.value_or(""));
+    done(json_response({{"subject", pass.token.subject},
+                        {"before_s", std::to_string(before_s)},
+                        {"own_only", recipient->only_signer.has_value()}}));
   });
 }
 

@@ -50,7 +50,7 @@ class Routes {
   prometheus::Family<prometheus::Counter>& responses_;
   FolderReader folders_{site_, gate_, sender_};
   node::Worker revoker_{"revoke"};
-  node::Worker visitors_{"updates"};  // apart, so that visitors cannot delay buyers
+  service::Lanes visitors_{4};  // by seller; apart, so that visitors cannot delay buyers
 };
 
 }  // namespace circula::cli::connector

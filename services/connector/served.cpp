@@ -18,7 +18,7 @@ Result<void> check_revision_served(folders::FolderStore& store, const std::strin
   CIRCULA_TRY(const auto versions, store.ids(id));
   for (const folders::FolderId& version : versions) {
     CIRCULA_TRY(const auto folder, store.folder(version));
-    if (const std::uint32_t n = folder->chain.number_of(digest.text()); n != 0 && n >= folder->first_kept)
+    if (const std::uint32_t n = folder->chain.number_of(digest.text()); folder->keeps(n))
       return store.check_complete(*folder->chain.at(n));
   }
   return error(Code::E_NOT_FOUND, "the file is not published");

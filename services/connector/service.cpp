@@ -38,8 +38,8 @@ node::HttpOptions connector_http_options() {
 
 class Service {
  public:
-  Service(Site& site, service::Host& host, std::map<std::string, Seconds> revocations)
-      : site_(site), host_(host), gate_(site, std::move(revocations)) {}
+  Service(Site& site, service::Host& host, const std::map<std::string, Seconds>& revocations)
+      : site_(site), host_(host), gate_(site, revocations) {}
   Service(const Service&) = delete;
   Service& operator=(const Service&) = delete;
   // The server's and the gate's threads call the routes.
@@ -187,13 +187,13 @@ Result<void> serve(Config config, const service::Launch& launch) {
   CIRCULA_TRY([[maybe_unused]] const auto lock,
               ledger::DirectoryLock::take(ledger::system_disk(), site.config.store));
   CIRCULA_TRY(folders::check_restored(site.config.store));
-  CIRCULA_TRY(auto revocations, site.store.revocations(site.damaged_deals));
+  CIRCULA_TRY(const auto revocations, site.store.revocations(site.damaged_deals));
   CIRCULA_TRY(site.named_keys.load(site.damaged_deals));
   for (const auto& [deal, cause] : site.damaged_deals)
     site.problems.report("revocations/" + deal, {{ProblemKind::kDamagedStore, deal, cause}});
   CIRCULA_TRY(Closures(site.config.store).begin());
   service::Host host(site.config);
-  Service running(site, host, std::move(revocations));
+  Service running(site, host, revocations);
   CIRCULA_TRY(running.start());
   return host.run(launch);
 }

@@ -6,6 +6,7 @@
 #include "ledger/controls/mandate.h"
 #include "ledger/market/listing.pb.h"
 #include "node/runtime/clock.h"
+#include "services/connector/closures.h"
 #include "services/connector/mandates.h"
 #include "services/connector/site.h"
 
@@ -18,8 +19,26 @@ constexpr std::uint64_t kStockRestMsMin = 10'000, kStockRestMsMax = 600'000;
 bool has_stock(Site& site, const MissingStock::Item& item) {
   folders::FolderStore& store = site.folders.of(item.seller);
   const auto folder = store.folder({item.product, item.version});
-  return folder && (*folder)->chain.newest() >= (*folder)->first_kept &&
-         store.check_complete((*folder)->chain.all().back());
+  const std::uint32_t n = folder ? (*folder)->chain.newest_served() : 0;
+  return folder && (*folder)->keeps(n) && store.check_complete(*(*folder)->chain.at(n));
+}
+
+// Of the last week.
+boost::json::array recent_withdrawals(Site& site) {
+  boost::json::array found;
+  const auto sellers = site.folders.sellers();
+  for (const std::string& seller : sellers ? *sellers : std::vector<std::string>()) {
+    const folders::FolderStore& store = site.folders.of(seller);
+    const auto ids = store.ids();
+    for (const folders::FolderId& id : ids ? *ids : std::vector<folders::FolderId>()) {
+      const bool is_recent =
+          store.withdrawal_time_s(id) > service::wall_seconds() - 7 * ledger::kSecondsPerDay;
+      if (const auto revisions = store.withdrawn(id); is_recent && revisions && id.version != 0)
+        found.push_back(boost::json::object{
+            {"product", id.id}, {"version", id.version}, {"revisions", revisions->size()}});
+    }
+  }
+  return found;
 }
 
 Result<std::vector<MissingStock::Item>> find_missing_stock(Site& site, NodeClient& client,
@@ -65,18 +84,28 @@ void MissingStock::check(Site& site, NodeClient& client, ledger::Seconds now_s) 
   site.problems.report("stock", std::move(problems));
   next_search_ms_ =
       node::mono_ms() + std::clamp((node::mono_ms() - began_ms) * 100, kStockRestMsMin, kStockRestMsMax);
+  boost::json::array withdrawals = recent_withdrawals(site);
+  const ledger::Seconds reopened_s = Closures(site.config.store).reopened_s();
   const node::Lock lock(mutex_);
   items_ = *std::move(found);
+  withdrawals_ = std::move(withdrawals);
+  reopened_s_ = reopened_s;
 }
 
-std::vector<MissingStock::Item> MissingStock::all(Site& site) const {
-  std::vector<Item> items;
-  {
-    const node::Lock lock(mutex_);
-    items = items_;
-  }
-  std::erase_if(items, [&](const Item& item) { return has_stock(site, item); });
-  return items;
+void MissingStock::forget(const std::string& product, std::uint32_t version) {
+  const node::Lock lock(mutex_);
+  if (std::erase_if(
+          items_, [&](const Item& item) { return item.product == product && item.version == version; }) != 0)
+    search_soon();
+}
+
+boost::json::object MissingStock::view() const {
+  const node::Lock lock(mutex_);
+  boost::json::array listings;
+  for (const Item& item : items_)
+    listings.push_back(
+        boost::json::object{{"listing", item.listing}, {"product", item.product}, {"seller", item.seller}});
+  return {{"listings", std::move(listings)}, {"withdrawals", withdrawals_}, {"reopened_s", reopened_s_}};
 }
 
 }  // namespace circula::cli::connector

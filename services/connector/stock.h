@@ -1,7 +1,12 @@
-// The products that a hosting connector should deliver, by the ledger's mandates and listings, but cannot.
+// What a hosting connector's customers must hear of: listed products that it should deliver but cannot, withdrawn
+// revisions, and a restore that may have reopened something.
 //
-// Thread rule: check() from one thread; all() from any.
+// Thread rule: check() from one thread; the others from any.
 #pragma once
+
+#include <atomic>
+#include <string>
+#include <vector>
 
 #include "client/nodes/node_client.h"
 #include "node/runtime/mutex.h"
@@ -19,13 +24,19 @@ class MissingStock {
 
   // Searches at its first call, and then as often as is cheap. It also reports the items as problems.
   void check(Site& site, NodeClient& client, ledger::Seconds now_s);
-  // Without those that have been published since.
-  [[nodiscard]] std::vector<Item> all(Site& site) const;
+  // After a publication, so that the product can be bought at once.
+  void forget(const std::string& product, std::uint32_t version);
+  // After a withdrawal.
+  void search_soon() { next_search_ms_ = 0; }
+  // The response of /v1/missing.
+  [[nodiscard]] boost::json::object view() const;
 
  private:
-  std::uint64_t next_search_ms_ = 0;
+  std::atomic<std::uint64_t> next_search_ms_ = 0;
   mutable node::Mutex mutex_;
   std::vector<Item> items_ CIRCULA_GUARDED_BY(mutex_);
+  boost::json::array withdrawals_ CIRCULA_GUARDED_BY(mutex_);
+  ledger::Seconds reopened_s_ CIRCULA_GUARDED_BY(mutex_) = 0;
 };
 
 }  // namespace circula::cli::connector

@@ -17,6 +17,12 @@ using ledger::Descriptor;
 using ledger::disk_error;
 using ledger::system_disk;
 
+bool is_revocation_id(const std::string& id) {
+  const std::size_t dot = id.find('.');
+  return deal_key(id.substr(0, dot)) &&
+         (dot == std::string::npos || crypto::fixed_from_hex<crypto::PublicKey>(id.substr(dot + 1)));
+}
+
 boost::json::object publication_json(const Publication& publication) {
   boost::json::object json{{"name", publication.name},
                            {"version", publication.version},
@@ -162,18 +168,18 @@ Result<std::map<std::string, ledger::Seconds>> Store::revocations(DamagedDeals& 
   if (system_disk().list(directory, names) != 0) return disk_error("cannot list {}", directory);
   std::map<std::string, ledger::Seconds> all;
   for (const std::string& name : names) {
-    if (!deal_key(name)) continue;  // an interrupted write
+    if (!is_revocation_id(name)) continue;  // an interrupted write
     const auto text = read_text(directory + "/" + name);
     if (const auto before_s = ledger::parse_time(text ? *text : ""))
       all[name] = *before_s;
     else
-      damaged.emplace(name, damaged_revocations(directory + "/" + name));
+      damaged.emplace(name.substr(0, name.find('.')), damaged_revocations(directory + "/" + name));
   }
   return all;
 }
 
 Result<void> Store::save_revocation(const std::string& id, ledger::Seconds before_s) {
-  CIRCULA_TRY(deal_key(id));
+  if (!is_revocation_id(id)) return error(Code::E_FORMAT, "the closure is unknown");
   CIRCULA_TRY(ledger::write_file_durably(system_disk(), directory_ + "/revocations/" + id,
                                          crypto::as_bytes(ledger::format_time(before_s))));
   return Closures(directory_).add_revocation(id, before_s);

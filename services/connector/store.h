@@ -3,6 +3,7 @@
 //   published/ID.json     the publications for one title or contract, oldest first; withdrawn ones are listed apart,
 //                         where 0.4.0 does not find them
 //   revocations/ID        the time before which that deal's tokens are invalid
+//   revocations/ID.KEY    the same for the tokens of one system key
 //   api-keys/ID           that deal's named keys (named_keys.h)
 //   closures.log          what a restore must repeat (closures.h)
 //   transfers.log         one JSON line for each transfer

@@ -90,7 +90,7 @@ std::uint32_t last_revision_of_period(const Deal& deal, const folders::Chain& ch
   // The ledger does not require due dates to ascend.
   for (std::uint32_t earlier = 2; earlier < n; ++earlier)
     covered = std::max(covered, chain.last_before(period_end(deal, earlier)));
-  const std::uint32_t last = chain.last_before(period_end(deal, n));
+  const std::uint32_t last = chain.served_up_to(chain.last_before(period_end(deal, n)));
   return last > covered ? last : 0;
 }
 
@@ -100,15 +100,19 @@ PeriodStep next_period_step(const Deal& deal, const folders::Chain& chain, std::
   if (milestone.rejected()) {
     // A period is completed after its end, so its time to cure starts at the rejection.
     const bool is_corrected =
-        chain.newest() > delivered_revision(deal, chain, n) &&
-        chain.newest() > chain.last_before(milestone.cure_until_s() - cure_seconds(deal));
-    return is_corrected ? PeriodStep{Action::kComplete, chain.newest()} : PeriodStep{Action::kAwaitRevision};
+        chain.newest_served() > delivered_revision(deal, chain, n) &&
+        chain.newest_served() > chain.last_before(milestone.cure_until_s() - cure_seconds(deal));
+    return is_corrected ? PeriodStep{Action::kComplete, chain.newest_served()}
+                        : PeriodStep{Action::kAwaitRevision};
   }
   const std::uint32_t last = last_revision_of_period(deal, chain, n);
   const bool has_ended = now_s >= period_end(deal, n);
   if (milestone.status() == proto::CONTRACT_STATUS_DELIVERING) {
     // Even if a redelivered snapshot has overtaken the period since it started.
     const std::uint32_t reached = std::max(last, delivered_revision(deal, chain, 1));
+    // The buyer must not pay for a period whose revisions were all withdrawn.
+    if (chain.withdrawn.contains(reached) || (last == 0 && chain.last_before(period_end(deal, n)) > reached))
+      return {Action::kAwaitRevision};
     return has_ended && reached != 0 ? PeriodStep{Action::kComplete, reached} : PeriodStep{};
   }
   if (!may_start_period(deal, chain, n)) return {};

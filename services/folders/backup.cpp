@@ -33,6 +33,7 @@ bool is_well_formed(const std::string& path, const std::string& text) {
   boost::system::error_code malformed;
   if (path.ends_with(".jwt")) return parse_statement(text).has_value();
   if (path.ends_with("/first")) return crypto::u64_from_decimal(text).has_value();
+  if (path.ends_with("/withdrawn")) return parse_withdrawn(text).has_value();
   if (path.starts_with("revocations/")) return ledger::parse_time(text).has_value();
   return !(path.ends_with(".json") || path.starts_with("api-keys/")) ||
          boost::json::parse(text, malformed).is_object();
@@ -90,8 +91,9 @@ class StoreCopy {
       CIRCULA_TRY(put(path, text));
     }
     for (const std::string& path : source.others) {
-      // A pruning since the first listing has hidden revisions whose files were not copied.
-      const bool is_pruning = path.ends_with("/first") && !copied_.damaged.contains(from_ + "/" + path);
+      // A pruning or withdrawal since the first listing has hidden revisions whose files were not copied.
+      const bool is_pruning = (path.ends_with("/first") || path.ends_with("/withdrawn")) &&
+                              !copied_.damaged.contains(from_ + "/" + path);
       CIRCULA_TRY(path.starts_with("transfers.log") || is_pruning ? copy_as_it_is(path) : Result<void>());
     }
     CIRCULA_TRY(drop_pruned(existing, source));
@@ -130,8 +132,8 @@ class StoreCopy {
     if (!statement) return exists(to_ + "/" + path) ? Result<void>() : copy_as_it_is(path);
     FolderStore& store = stores_.of(seller_in(path));
     if (store.files(*statement)) return copy_as_it_is(path);
-    const auto first = store.first_kept(statement->folder);
-    if (!first || statement->n >= *first) copied_.damaged.insert(from_ + "/" + path);
+    const auto folder = store.folder(statement->folder);
+    if (!folder || (*folder)->keeps(statement->n)) copied_.damaged.insert(from_ + "/" + path);
     return {};
   }
 
@@ -206,8 +208,9 @@ class StoreCopy {
       CIRCULA_TRY(const auto ids, copy.ids());
       for (const FolderId& id : ids) {
         const auto folder = copy.folder(id);
-        if (!folder) continue;  // its statement has been named
-        const Statement& newest = (*folder)->chain.all().back();
+        // A damaged statement has been named.
+        if (!folder || !(*folder)->keeps((*folder)->chain.newest_served())) continue;
+        const Statement& newest = *(*folder)->chain.at((*folder)->chain.newest_served());
         const std::string index =
             fs::path(copy.statement_path(id, newest.n)).replace_extension(".files").lexically_relative(to_);
         auto files = copy.files(newest);
@@ -235,10 +238,11 @@ class StoreCopy {
       const fs::path folder = fs::path(path).parent_path();  // folders/SELLER/revisions/ID/VERSION
       const std::vector<std::string> parts(folder.begin(), folder.end());
       const auto version = crypto::u64_from_decimal(parts.back());
-      if (parts.size() != 5 || !version || !exists(to_ + "/" + path) || !exists(to_ / folder / "first"))
+      if (parts.size() != 5 || !version || !exists(to_ + "/" + path) ||
+          !(exists(to_ / folder / "first") || exists(to_ / folder / "withdrawn")))
         continue;
       // With a damaged list, the seller's files stay until a later pruning.
-      const auto pruned = copies.of(parts[1]).prune({parts[3], static_cast<std::uint32_t>(*version)}, 1);
+      const auto pruned = copies.of(parts[1]).free_space({parts[3], static_cast<std::uint32_t>(*version)});
       if (!pruned && pruned.error().code != Code::E_FILE) return pruned.error();
     }
     return {};

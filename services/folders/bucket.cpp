@@ -2,7 +2,7 @@
 
 #include <fmt/core.h>
 #include <re2/re2.h>
-#include <boost/algorithm/string/trim.hpp>
+#include <sstream>
 #include <thread>
 
 #include "client/files/local_file.h"
@@ -56,7 +56,7 @@ Result<Bucket::Reply> Bucket::send(const char* method, const std::string& object
                  UserMessage("the bucket {} cannot be reached: {}", config_.url, curl_easy_strerror(code)));
   };
   if (node::mono_ms() < paused_until_ms_) return unreachable(CURLE_OPERATION_TIMEDOUT);
-  const auto credentials = read_text(config_.credentials_file, 1024);
+  const auto credentials = read_text(config_.credentials_file, 8192);
   if (!credentials) return error(Code::E_UNAVAILABLE, credentials.error().detail);
 
   thread_local const node::CurlHandle handle = node::new_curl_handle();  // keeps the connection
@@ -66,12 +66,16 @@ Result<Bucket::Reply> Bucket::send(const char* method, const std::string& object
   for (const std::string& field : {"x-amz-content-sha256: " + crypto::to_hex(crypto::sha256(body).view()),
                                    std::string("Content-Type: application/octet-stream")})
     fields.reset(curl_slist_append(fields.release(), field.c_str()));
+  std::string keys, session_token;
+  std::istringstream(*credentials) >> keys >> session_token;
+  if (!session_token.empty())
+    fields.reset(curl_slist_append(fields.release(), ("x-amz-security-token: " + session_token).c_str()));
   Reply reply;
   curl_easy_setopt(curl, CURLOPT_URL, (config_.url + "/" + object).c_str());
   curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, method);
   curl_easy_setopt(curl, CURLOPT_HTTPHEADER, fields.get());
   curl_easy_setopt(curl, CURLOPT_AWS_SIGV4, fmt::format("aws:amz:{}:s3", config_.region).c_str());
-  curl_easy_setopt(curl, CURLOPT_USERPWD, boost::trim_copy(*credentials).c_str());
+  curl_easy_setopt(curl, CURLOPT_USERPWD, keys.c_str());
   if (!range.empty()) curl_easy_setopt(curl, CURLOPT_RANGE, range.c_str());
   if (!body.empty()) {
     curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(body.size()));

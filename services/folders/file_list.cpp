@@ -6,6 +6,7 @@
 #include "client/text/quoted_text.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/values/text.h"
 #include "node/runtime/unicode_form.h"
 #include "services/common/file_store.h"
 
@@ -21,6 +22,13 @@ std::string_view take_until(std::string_view& rest, char separator) {
   return part;
 }
 
+Error not_for_windows(const std::string& path) {
+  return error(Code::E_FORMAT,
+               UserMessage("Windows cannot store {}; rename it without : * ? \" < > |, a final dot or space, "
+                           "or a device's name such as NUL",
+                           quoted_text(path)));
+}
+
 // Returns the path as a file system that ignores case compares it. Each name ends with a zero byte, so that the files of a
 // directory sort together.
 Result<std::string> folded_path(const std::string& path) {
@@ -31,15 +39,13 @@ Result<std::string> folded_path(const std::string& path) {
   std::string folded;
   for (std::string_view rest = path; !rest.empty();) {
     const std::string name(take_until(rest, '/'));
-    if (const auto checked = service::check_file_name(name); !checked)
-      return error(Code::E_FORMAT, UserMessage("{}: {}", quoted_text(path), checked.error().detail));
-    if (RE2::PartialMatch(name, forbidden_by_windows))
-      return error(
-          Code::E_FORMAT,
-          UserMessage("Windows cannot store {}; rename it without : * ? \" < > |, a final dot or space, "
-                      "or a device's name such as NUL",
-                      quoted_text(path)));
-    folded += node::normalised(name, node::UnicodeForm::kNfkdCaseFolded) + '\0';
+    if (name.empty() || name.find('\\') != std::string::npos || is_reserved(name) ||
+        !ledger::check_plain_text(name, service::kFileNameBytesMax, {}))
+      return error(Code::E_FORMAT, UserMessage("{} has a reserved or invalid name; use 1 to {} bytes of "
+                                               "UTF-8 without a backslash or a control character",
+                                               quoted_text(path), service::kFileNameBytesMax));
+    if (RE2::PartialMatch(name, forbidden_by_windows)) return not_for_windows(path);
+    folded += node::normalised(name, node::UnicodeForm::kNfdCaseFolded) + '\0';
   }
   return folded;
 }
@@ -69,7 +75,12 @@ Result<void> check_paths(const FileList& files) {
         UserMessage("a folder must have 1 to {} files; combine small files, or publish several products",
                     kFilesMax));
   std::vector<FoldedPath> paths;
+  paths.reserve(files.size());
+  std::size_t sums_bytes = 0;
   for (const Entry& file : files) {
+    if ((sums_bytes += kHexDigits + file.path.size() + 3) > kSumsBytesMax)
+      return error(Code::E_LIMIT, UserMessage("the list of files would exceed {} MiB; shorten the paths",
+                                              kSumsBytesMax >> 20));
     CIRCULA_TRY(auto folded, folded_path(file.path));
     paths.push_back({std::move(folded), file.path});
   }
@@ -78,6 +89,36 @@ Result<void> check_paths(const FileList& files) {
   if (clash == paths.end()) return {};
   return error(Code::E_FORMAT, UserMessage("{} and {} would collide on Windows or macOS; rename one of them",
                                            quoted_text(clash[0].path), quoted_text(clash[1].path)));
+}
+
+Result<void> check_new_paths(const FileList& files) {
+  static const RE2 device(R"((?i)(^|/)(conin\$|conout\$|(com|lpt)[¹²³])(\.|/|$))");
+  for (const Entry& file : files) {
+    if (RE2::PartialMatch(file.path, device)) return not_for_windows(file.path);
+  }
+  return check_paths(files);
+}
+
+bool is_reserved(std::string_view name) {
+  static const RE2 reserved(R"((?i)\.(circula|sha256sums|revision|git))");
+  return name.starts_with('.') && RE2::FullMatch(std::string(name), reserved);
+}
+
+// As isLitter() of the SDK.
+bool is_litter(std::string_view name) {
+  static const RE2 litter(
+      R"((?i)\.(git.*|hg.*|svn|_.*|ds_store|spotlight-v100|fseventsd|trash.*|temporaryitems|nfs[0-9a-f]+|)"
+      R"(~.*|#.*|.*\.sw[op]|idea|vscode|cache|venv|dvc|ipynb_checkpoints|)"
+      R"(env(rc|\..*)?|ssh|gnupg|aws|azure|kube|docker|config|(net|npm|pypi)rc|pgpass|s3cfg|htpasswd|.*history))");
+  return name.starts_with('.') && (is_reserved(name) || RE2::FullMatch(std::string(name), litter));
+}
+
+std::vector<std::string> hidden_paths(const FileList& files) {
+  std::vector<std::string> hidden;
+  for (const Entry& file : files) {
+    if (file.path.starts_with('.') || file.path.find("/.") != std::string::npos) hidden.push_back(file.path);
+  }
+  return hidden;
 }
 
 std::string format_sums(const FileList& files) {

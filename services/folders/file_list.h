@@ -11,8 +11,8 @@
 
 namespace circula::cli::folders {
 
-inline constexpr std::size_t kFilesMax = 10'000, kPathBytesMax = 1000;
-inline constexpr std::size_t kSumsBytesMax = kFilesMax * (64 + 2 + kPathBytesMax + 1);
+inline constexpr std::size_t kFilesMax = 200'000, kPathBytesMax = 1000;
+inline constexpr std::size_t kSumsBytesMax = std::size_t{40} << 20;
 inline constexpr std::string_view kSumsName = ".sha256sums", kStatementName = ".revision";
 
 struct Entry {
@@ -25,6 +25,15 @@ using FileList = std::vector<Entry>;  // ascending by path
 
 // E_FORMAT or E_LIMIT unless Linux, macOS and Windows can all store these files inside one directory.
 [[nodiscard]] Result<void> check_paths(const FileList& files);
+// For a new revision. It also refuses the devices of Windows that release 0.5.0 has published.
+[[nodiscard]] Result<void> check_new_paths(const FileList& files);
+
+// Names that no revision can have: our own, and Git's directory, whose files would run on the buyer's machine.
+[[nodiscard]] bool is_reserved(std::string_view name);
+// Names that are not published: the reserved ones, the files of tools, and credentials.
+[[nodiscard]] bool is_litter(std::string_view name);
+// The paths that have a name with a leading dot.
+[[nodiscard]] std::vector<std::string> hidden_paths(const FileList& files);
 
 [[nodiscard]] std::string format_sums(const FileList& files);
 // Accepts only what format_sums() writes for files that pass check_paths().

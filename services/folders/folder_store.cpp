@@ -1,6 +1,8 @@
 #include "services/folders/folder_store.h"
 
+#include <fcntl.h>
 #include <fmt/core.h>
+#include <fmt/format.h>
 #include <filesystem>
 #include <sstream>
 
@@ -84,6 +86,26 @@ Result<std::uint32_t> FolderStore::first_kept(const FolderId& id) const {
   return static_cast<std::uint32_t>(*number);
 }
 
+std::optional<std::set<std::uint32_t>> parse_withdrawn(const std::string& text) {
+  std::set<std::uint32_t> revisions;
+  std::istringstream lines(text);
+  for (std::uint32_t n = 0; lines >> n && n != 0;) revisions.insert(n);
+  return lines.eof() && text.ends_with('\n') ? std::optional(revisions) : std::nullopt;
+}
+
+Result<std::set<std::uint32_t>> FolderStore::withdrawn(const FolderId& id) const {
+  const std::string path = folder_path(id) + "/withdrawn";
+  if (!exists(path)) return std::set<std::uint32_t>();
+  CIRCULA_TRY(const auto text, read_text(path));
+  if (auto revisions = parse_withdrawn(text)) return *std::move(revisions);
+  return damaged_revision(path);
+}
+
+Seconds FolderStore::withdrawal_time_s(const FolderId& id) const {
+  struct stat status {};
+  return ::stat((folder_path(id) + "/withdrawn").c_str(), &status) == 0 ? status.st_mtim.tv_sec : 0;
+}
+
 Result<FolderPtr> FolderStore::folder(const FolderId& id) {
   if (!knows(id.id)) return std::make_shared<const Folder>(Folder{id});
   const node::Lock lock(mutex_);
@@ -93,17 +115,24 @@ Result<FolderPtr> FolderStore::folder(const FolderId& id) {
     if (!text || crypto::sha256(*text) != last->digest) known.reset();  // as after a restore
   }
   CIRCULA_TRY(const auto first, first_kept(id));
-  if (known && known->first_kept == first && !exists(statement_path(id, known->chain.newest() + 1)))
+  CIRCULA_TRY(auto hidden, withdrawn(id));
+  if (known && known->first_kept == first && known->chain.withdrawn == hidden &&
+      !exists(statement_path(id, known->chain.newest() + 1)))
     return known;
 
   Folder folder = known ? *known : Folder{id};
   folder.first_kept = first;
+  folder.chain.withdrawn = std::move(hidden);
   for (std::uint32_t n = folder.chain.newest() + 1; exists(statement_path(id, n)); ++n) {
     CIRCULA_TRY(const auto text, read_text(statement_path(id, n)));
     const auto statement = parse_statement(text);
     if (!statement || statement->n != n || statement->folder != id || !folder.chain.append(*statement))
       return damaged_revision(statement_path(id, n));
-    folder.newest_for[{statement->labels.milestone, statement->labels.due}] = n;
+  }
+  folder.newest_for.clear();
+  for (const Statement& statement : folder.chain.all()) {
+    if (!folder.chain.withdrawn.contains(statement.n))
+      folder.newest_for[{statement.labels.milestone, statement.labels.due}] = statement.n;
   }
   // Publishing into a gap would fork the history.
   const std::uint32_t next = folder.chain.newest() + 1;
@@ -115,17 +144,34 @@ Result<FolderPtr> FolderStore::folder(const FolderId& id) {
 Result<FileList> FolderStore::files(const Statement& statement) const {
   const std::string path = index_path(statement.folder, statement.n);
   const auto text = read_text(path);
-  std::istringstream lines(text ? *text : "");
-  FileList files;
-  Entry file;
-  for (std::string hex;
-       lines >> hex >> file.size_bytes >> file.modified_s && std::getline(lines.ignore(), file.path);) {
-    if (const auto sha256 = crypto::fixed_from_hex<crypto::Digest>(hex)) file.sha256 = *sha256;
-    files.push_back(file);
-  }
+  FileList files = parse_list(text ? std::string_view(*text) : "");
   if (crypto::sha256(format_sums(files)) != statement.sums || total_bytes(files) != statement.size_bytes)
     return damaged_revision(path);
   return files;
+}
+
+Result<ListFile> FolderStore::open_list(const Statement& statement) const {
+  const std::string path = index_path(statement.folder, statement.n);
+  ledger::Descriptor file(ledger::system_disk(), ledger::system_disk().open(path, O_RDONLY));
+  struct stat status {};
+  if (!file.is_open() || ::fstat(file.number(), &status) != 0) return damaged_revision(path);
+  if (!service::is_sealed(status)) {
+    CIRCULA_TRY(files(statement));
+    (void)service::seal(file.number());
+  }
+  return ListFile(std::move(file), static_cast<std::uint64_t>(status.st_size));
+}
+
+Result<std::set<std::uint32_t>> FolderStore::revisions_with(const Folder& folder,
+                                                            const std::string& path) const {
+  std::set<std::uint32_t> revisions;
+  for (const Statement& statement : folder.chain.all()) {
+    // Nothing of a revision with a damaged list is served.
+    const auto list = folder.keeps(statement.n) ? open_list(statement) : damaged_revision(path);
+    CIRCULA_TRY(const auto file, list ? list->find(path) : std::optional<Entry>());
+    if (file) revisions.insert(statement.n);
+  }
+  return revisions;
 }
 
 Result<void> FolderStore::check_complete(const Statement& statement, bool asks_bucket) {
@@ -154,20 +200,22 @@ Result<void> FolderStore::add(const std::string& signed_statement, FileList file
   return store_text(statement_path(statement.folder, statement.n), signed_statement);
 }
 
-Result<void> FolderStore::repair(const Statement& statement, FileList files) const {
-  CIRCULA_TRY(const auto first, first_kept(statement.folder));
-  if (statement.n < first || this->files(statement)) return {};
+Result<void> FolderStore::repair(const Statement& statement, FileList files) {
+  CIRCULA_TRY(const auto current, folder(statement.folder));
+  if (!current->keeps(statement.n) || this->files(statement)) return {};
   date_files(files, {}, statement.time_s);
   return write_index(statement, files);
 }
 
 Result<void> FolderStore::write_index(const Statement& statement, const FileList& files) const {
-  std::string index;
-  for (const Entry& file : files)
-    index += fmt::format("{} {} {} {}\n", crypto::to_hex(file.sha256.view()), file.size_bytes,
-                         file.modified_s, file.path);
   CIRCULA_TRY(ledger::create_directory(ledger::system_disk(), folder_path(statement.folder)));
-  return store_text(index_path(statement.folder, statement.n), index);
+  const std::string path = index_path(statement.folder, statement.n), text = format_list(files);
+  return ledger::replace_file_durably(ledger::system_disk(), path, [&](int file) -> Result<void> {
+    if (ledger::write_all(ledger::system_disk(), file, text.data(), text.size()) == 0 &&
+        service::seal(file) == 0)
+      return {};
+    return ledger::disk_error("cannot write {}", path);
+  });
 }
 
 Result<std::set<crypto::Digest>> FolderStore::contents_in_use() {
@@ -175,8 +223,8 @@ Result<std::set<crypto::Digest>> FolderStore::contents_in_use() {
   CIRCULA_TRY(const auto all, ids());
   for (const FolderId& id : all) {
     CIRCULA_TRY(const auto one, folder(id));
-    for (std::uint32_t n = one->first_kept; const Statement* statement = one->chain.at(n); ++n) {
-      CIRCULA_TRY(const auto list, files(*statement));
+    for (const Statement& statement : one->chain.all()) {
+      CIRCULA_TRY(const auto list, one->keeps(statement.n) ? files(statement) : FileList());
       for (const Entry& file : list) used.insert(file.sha256);
     }
   }
@@ -184,32 +232,48 @@ Result<std::set<crypto::Digest>> FolderStore::contents_in_use() {
 }
 
 Result<Pruned> FolderStore::prune(const FolderId& id, std::uint32_t before) {
+  Pruned pruned;
+  {
+    CIRCULA_TRY([[maybe_unused]] const auto locked, contents_.lock());
+    CIRCULA_TRY(const auto first, first_kept(id));
+    pruned.revisions = std::max(before, first) - first;
+    CIRCULA_TRY(store_text(folder_path(id) + "/first", std::to_string(std::max(before, first))));
+  }
+  CIRCULA_TRY(pruned.size_bytes, free_space(id));
+  return pruned;
+}
+
+Result<void> FolderStore::withdraw(const FolderId& id, std::set<std::uint32_t> revisions) {
+  CIRCULA_TRY([[maybe_unused]] const auto locked, contents_.lock());
+  CIRCULA_TRY(auto earlier, withdrawn(id));
+  revisions.merge(earlier);
+  return store_text(folder_path(id) + "/withdrawn", fmt::format("{}\n", fmt::join(revisions, "\n")));
+}
+
+Result<std::uint64_t> FolderStore::free_space(const FolderId& id) {
   CIRCULA_TRY([[maybe_unused]] const auto locked, contents_.lock());
   CIRCULA_TRY(const auto current, folder(id));
-  before = std::max(before, current->first_kept);
-  CIRCULA_TRY(store_text(folder_path(id) + "/first", std::to_string(before)));
-  for (std::uint32_t n = 1; n < before; ++n) {
-    if (ledger::system_disk().unlink(index_path(id, n)) != 0 && errno != ENOENT)
+  for (std::uint32_t n = 1; n <= current->chain.newest(); ++n) {
+    if (!current->keeps(n) && ledger::system_disk().unlink(index_path(id, n)) != 0 && errno != ENOENT)
       return ledger::disk_error("cannot remove {}", index_path(id, n));
   }
   CIRCULA_TRY(ledger::sync_directory(ledger::system_disk(), folder_path(id)));
   CIRCULA_TRY(const auto used, contents_in_use());
-  CIRCULA_TRY(const auto freed, contents_.keep_only(used));
-  return Pruned{before - current->first_kept, freed};
+  return contents_.keep_only(used);
 }
 
-Result<std::uint64_t> FolderStore::used_bytes() const {
+Result<std::uint64_t> FolderStore::used_bytes(const std::string& subdirectory) const {
+  const std::string top = directory_ + "/" + subdirectory;
   std::uint64_t used = 0;
   std::error_code failed, vanished;
-  for (std::filesystem::recursive_directory_iterator at(directory_, failed), end; at != end;
-       at.increment(failed)) {
+  for (std::filesystem::recursive_directory_iterator at(top, failed), end; at != end; at.increment(failed)) {
     const std::string& path = at->path().native();
     if (at->is_regular_file(vanished) && !path.ends_with(kStaleSuffix))
       used += counted_bytes(Contents::size_at(path).value_or(0));
   }
-  if (!failed || !exists(directory_)) return used;
+  if (!failed || !exists(top)) return used;
   errno = failed.value();
-  return ledger::disk_error("cannot list {}", directory_);
+  return ledger::disk_error("cannot list {}", top);
 }
 
 FolderStore& FolderStores::of(const std::string& seller) {

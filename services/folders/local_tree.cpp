@@ -34,7 +34,8 @@ Error unreadable(const std::string& path) {
   return error(Code::E_FILE, ledger::disk_error("cannot open {}", path).detail);
 }
 
-Result<void> add_directory(const std::string& root, const std::string& prefix, Tree& tree) {
+Result<void> add_directory(const std::string& root, const std::string& prefix,
+                           bool (*is_closed)(std::string_view), Tree& tree) {
   std::vector<std::string> names;
   if (ledger::system_disk().list(root + "/" + prefix, names) != 0) return unreadable(root + "/" + prefix);
   for (const std::string& name : names) {
@@ -42,31 +43,36 @@ Result<void> add_directory(const std::string& root, const std::string& prefix, T
     struct stat status {};
     if (::lstat((root + "/" + path).c_str(), &status) != 0) return unreadable(root + "/" + path);
     tree[path] = node_of(status);
-    if (!S_ISDIR(status.st_mode) || name.starts_with('.')) continue;
-    CIRCULA_TRY(add_directory(root, path + "/", tree));
+    if (!S_ISDIR(status.st_mode) || is_closed(name)) continue;
+    CIRCULA_TRY(add_directory(root, path + "/", is_closed, tree));
   }
   return {};
 }
 
 // Without directories, and without the names that it appends to `skipped`.
-Result<Tree> published_part(const std::string& path, std::vector<std::string>& skipped) {
+Result<Tree> published_part(const std::string& path, bool follows_links, std::vector<std::string>& skipped) {
   struct stat status {};
   if (::stat(path.c_str(), &status) != 0) return unreadable(path);
   if (!S_ISDIR(status.st_mode)) return Tree{{std::filesystem::path(path).filename(), node_of(status)}};
-  CIRCULA_TRY(auto tree, read_tree(path));
+  CIRCULA_TRY(auto tree, read_tree(path, &is_litter));
   std::erase_if(tree, [&](const auto& one) {
-    const bool is_hidden = one.first[one.first.rfind('/') + 1] == '.';
-    if (is_hidden) skipped.push_back(one.first);
-    return is_hidden || one.second.kind == Kind::kDirectory;
+    const bool is_skipped = is_litter(std::string_view(one.first).substr(one.first.rfind('/') + 1));
+    if (is_skipped) skipped.push_back(one.first);
+    return is_skipped || one.second.kind == Kind::kDirectory;
   });
+  for (auto& [name, node] : tree) {
+    if (node.kind != Kind::kOther || !follows_links) continue;
+    if (::stat((path + "/" + name).c_str(), &status) != 0) return unreadable(path + "/" + name);
+    node = node_of(status);
+  }
   return tree;
 }
 
 }  // namespace
 
-Result<Tree> read_tree(const std::string& directory) {
+Result<Tree> read_tree(const std::string& directory, bool (*is_closed)(std::string_view)) {
   Tree tree;
-  CIRCULA_TRY(add_directory(directory, "", tree));
+  CIRCULA_TRY(add_directory(directory, "", is_closed, tree));
   return tree;
 }
 
@@ -93,20 +99,20 @@ void DigestCache::save() const {
   (void)write_text(path_, text);
 }
 
-Result<Source> Source::scan(const std::string& path, const std::string& cache_directory) {
-  Source source{path, std::filesystem::is_directory(path) ? path : ledger::parent_directory(path)};
-  CIRCULA_TRY(source.tree, published_part(path, source.skipped));
+Result<Source> Source::scan(const std::string& path, const std::string& cache_directory, bool follows_links) {
+  Source source{path, std::filesystem::is_directory(path) ? path : ledger::parent_directory(path),
+                follows_links};
+  CIRCULA_TRY(source.tree, published_part(path, follows_links, source.skipped));
   if (source.tree.empty())
     return error(Code::E_FILE, UserMessage("{} is empty; check the export that wrote it", path));
   for (const auto& [name, node] : source.tree) {
     if (node.kind != Kind::kFile)
-      return error(
-          Code::E_FILE,
-          UserMessage("{} is a symbolic link or a special file; replace it with a copy, or remove it",
-                      quoted_text(source.directory + "/" + name)));
+      return error(Code::E_FILE, UserMessage("{} is a symbolic link or a special file; remove it, or follow "
+                                             "links to files with --follow-links",
+                                             quoted_text(source.directory + "/" + name)));
     source.files.push_back({name, {}, node.size_bytes});
   }
-  CIRCULA_TRY(check_paths(source.files));
+  CIRCULA_TRY(check_new_paths(source.files));
   std::error_code unresolved;
   const std::string absolute = std::filesystem::canonical(path, unresolved);
   DigestCache cache(cache_directory + "/" + crypto::to_hex(crypto::sha256(absolute).view()));
@@ -119,7 +125,7 @@ Result<Source> Source::scan(const std::string& path, const std::string& cache_di
 
 Result<void> Source::check_unchanged() const {
   std::vector<std::string> ignored;
-  CIRCULA_TRY(const auto now, published_part(path, ignored));
+  CIRCULA_TRY(const auto now, published_part(path, follows_links, ignored));
   const auto is_same = [](const auto& one, const auto& other) {
     return one.first == other.first && one.second.stamp == other.second.stamp;
   };

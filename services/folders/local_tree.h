@@ -17,8 +17,9 @@ struct TreeNode {
 // By relative path.
 using Tree = std::map<std::string, TreeNode, std::less<>>;
 
-// Follows no link, and enters no directory whose name starts with a dot. E_FILE.
-[[nodiscard]] Result<Tree> read_tree(const std::string& directory);
+// Follows no link, and enters no directory whose name `is_closed`. E_FILE.
+[[nodiscard]] Result<Tree> read_tree(const std::string& directory,
+                                     bool (*is_closed)(std::string_view) = &is_reserved);
 
 class DigestCache {
  public:
@@ -37,12 +38,14 @@ class DigestCache {
 // A directory or a single file to publish.
 struct Source {
   std::string path, directory;  // the latter contains `files`
+  bool follows_links = false;   // to files
   FileList files = {};
-  std::vector<std::string> skipped = {};  // names that start with a dot
+  std::vector<std::string> skipped = {};  // litter
   Tree tree = {};
 
   // Caches digests in `cache_directory`. E_FILE, E_FORMAT, E_LIMIT.
-  [[nodiscard]] static Result<Source> scan(const std::string& path, const std::string& cache_directory);
+  [[nodiscard]] static Result<Source> scan(const std::string& path, const std::string& cache_directory,
+                                           bool follows_links = false);
   // E_FILE if a file was written, added or removed since the scan.
   [[nodiscard]] Result<void> check_unchanged() const;
   [[nodiscard]] Error changed() const;

@@ -26,21 +26,36 @@ Result<void> copy_new_files(FolderStore& store, const Source& source, const std:
 
 }  // namespace
 
-Result<std::optional<Statement>> Revising::draft(const Statement* previous) const {
+Result<std::optional<Statement>> Revising::draft(const Statement* previous, bool is_withdrawn) const {
+  const std::vector<std::string> hidden = hidden_paths(source.files);
   Statement next{.chain_id = chain_id,
                  .folder = folder,
                  .sums = crypto::sha256(format_sums(source.files)),
                  .files = source.files.size(),
                  .size_bytes = total_bytes(source.files),
-                 .labels = labels};
+                 .labels = labels,
+                 .hidden = hidden.size()};
   if (previous == nullptr) return std::optional(next);
   if (!labels.publisher) next.labels.publisher = previous->labels.publisher;
-  if (next.sums == previous->sums && next.labels == previous->labels) return std::optional<Statement>();
+  if (next.sums == previous->sums && next.labels == previous->labels && !is_withdrawn)
+    return std::optional<Statement>();
+  if (next.sums == previous->sums && is_withdrawn) {
+    CIRCULA_TRY(check_accepted(
+        "withdrawn_data",
+        UserMessage("revision {} had the same files, and was withdrawn; correct the folder", previous->n)));
+  }
+  if (!hidden.empty() && previous->hidden == 0) {
+    CIRCULA_TRY(check_accepted("hidden_files",
+                               UserMessage("buyers would get hidden files, which revision {} lacked, such as "
+                                           "{}; move them out of the folder unless they are data",
+                                           previous->n, quoted_text(hidden.front()))));
+  }
   if (previous->n == kRevisionsMax)
     return error(
         Code::E_LIMIT,
         UserMessage("a folder can have at most {} revisions; register a new product version", kRevisionsMax));
-  if (!allows_shrink && (2 * next.files < previous->files || 2 * next.size_bytes < previous->size_bytes))
+  if (!allows_shrink && !is_withdrawn &&
+      (2 * next.files < previous->files || 2 * next.size_bytes < previous->size_bytes))
     return error(
         Code::E_FILE,
         UserMessage("{} has {} files and {} bytes, but revision {} had {} and {}; check the export that "
@@ -64,7 +79,8 @@ Result<Revised> revise(FolderStore& store, const Revising& revising,
   CIRCULA_TRY([[maybe_unused]] const auto locked, store.contents().lock());
   CIRCULA_TRY(const auto current, store.folder(revising.folder));
   const Statement* previous = current->chain.at(current->chain.newest());
-  CIRCULA_TRY(const auto draft, revising.draft(previous));
+  CIRCULA_TRY(const auto draft,
+              revising.draft(previous, current->chain.withdrawn.contains(current->chain.newest())));
 
   const std::string staging = store.directory() + "/incoming";
   std::error_code ignored;

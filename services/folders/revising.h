@@ -15,9 +15,11 @@ struct Revising {
   Source source;
   ledger::KeyHandle key;
   bool allows_shrink = false;
+  // Receives a hazard's name and cause, and returns an error unless the user accepts it.
+  std::function<Result<void>(const std::string&, const UserMessage&)> check_accepted = {};
 
   // The unsigned statement that follows `previous`, which may be null. Nothing if it would repeat that revision.
-  [[nodiscard]] Result<std::optional<Statement>> draft(const Statement* previous) const;
+  [[nodiscard]] Result<std::optional<Statement>> draft(const Statement* previous, bool is_withdrawn) const;
   // Fails if the source has changed since its scan.
   [[nodiscard]] Result<std::string> sign(Statement draft, Seconds now_s) const;
 };

@@ -60,6 +60,7 @@ Result<std::string> sign_statement(const Statement& statement, const ledger::Key
                              {"iat", statement.time_s},
                              {"jti", crypto::to_hex(crypto::random_fixed<crypto::ShortId>().view())}};
   if (statement.previous) claims["previous"] = crypto::to_hex(statement.previous->view());
+  if (statement.hidden != 0) claims["hidden"] = statement.hidden;
   const Labels& labels = statement.labels;
   if (labels.milestone != 0) claims["milestone"] = labels.milestone;
   if (!labels.due.empty()) claims["due"] = labels.due;
@@ -85,6 +86,9 @@ Result<Statement> parse_statement(std::string_view text) {
   CIRCULA_TRY(statement.sums, hex_claim<crypto::Digest>(claims, "sums"));
   CIRCULA_TRY(statement.files, number_claim(claims, "files", 1, kFilesMax));
   CIRCULA_TRY(statement.size_bytes, number_claim(claims, "bytes", 0, kExactInJavaScript));
+  if (claims.contains("hidden")) {
+    CIRCULA_TRY(statement.hidden, number_claim(claims, "hidden", 0, statement.files));
+  }
   CIRCULA_TRY(statement.labels, labels_in(claims));
   return statement;
 }
@@ -120,6 +124,11 @@ std::uint32_t Chain::number_of(std::string_view digest) const {
 std::uint32_t Chain::last_before(Seconds time_s) const {
   const auto later = std::ranges::lower_bound(all_, time_s, {}, &Statement::time_s);
   return later == all_.begin() ? 0 : later[-1].n;
+}
+
+std::uint32_t Chain::served_up_to(std::uint32_t n) const {
+  while (withdrawn.contains(n)) --n;
+  return n;
 }
 
 const Statement* Chain::at(std::uint32_t n) const {

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 
 #include "services/common/jwt.h"
 #include "services/folders/file_list.h"
@@ -36,8 +37,9 @@ struct Statement {
   std::uint64_t files = 0, size_bytes = 0;
   Seconds time_s = 0;
   Labels labels = {};
-  crypto::PublicKey key{};  // the signer's
-  crypto::Digest digest{};  // of the signed text
+  std::uint64_t hidden = 0;  // the number of hidden_paths()
+  crypto::PublicKey key{};   // the signer's
+  crypto::Digest digest{};   // of the signed text
 };
 
 // Ignores `key` and `digest`.
@@ -59,10 +61,15 @@ class Chain {
   [[nodiscard]] std::uint32_t newest() const { return all_.empty() ? 0 : all_.back().n; }
   [[nodiscard]] std::uint32_t number_of(std::string_view digest) const;
   [[nodiscard]] std::uint32_t last_before(Seconds time_s) const;
+  // Ignores withdrawn revisions.
+  [[nodiscard]] std::uint32_t served_up_to(std::uint32_t n) const;
+  [[nodiscard]] std::uint32_t newest_served() const { return served_up_to(newest()); }
 
   // Null if there is none.
   [[nodiscard]] const Statement* at(std::uint32_t n) const;
   [[nodiscard]] const std::vector<Statement>& all() const { return all_; }
+
+  std::set<std::uint32_t> withdrawn;  // known only to the store
 
  private:
   std::vector<Statement> all_;

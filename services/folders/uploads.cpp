@@ -38,16 +38,47 @@ std::uint64_t Uploads::resume_offset(const StoredFile& file) const {
   return std::min(Contents::size_at(path_of(file.sha256) + ".part").value_or(0), file.size_bytes - 1);
 }
 
+Result<Usage> Uploads::usage() {
+  std::error_code missing;
+  const auto changed = std::filesystem::last_write_time(store_.directory() + "/files", missing);
+  if (std::exchange(counted_files_, changed) != changed) usage_.reset();
+  if (usage_) return *usage_;
+  CIRCULA_TRY(const auto unused_bytes, store_.used_bytes("uploads"));
+  CIRCULA_TRY(const auto total_bytes, store_.used_bytes());
+  return usage_.emplace(Usage{total_bytes, unused_bytes});
+}
+
 Result<void> Uploads::check_room(std::uint64_t more_bytes) {
-  if (!used_bytes_) {
-    CIRCULA_TRY(used_bytes_, store_.used_bytes());
-  }
-  if (*used_bytes_ + more_bytes <= quota_.total_bytes) return {};
+  CIRCULA_TRY(const Usage used, usage_ ? *usage_ : usage());
+  if (used.total_bytes + more_bytes <= quota_.total_bytes) return {};
   return error(
       Code::E_LIMIT,
-      UserMessage("this needs {} more bytes, but you use {} of your quota of {} bytes; prune earlier "
-                  "revisions, or ask the exchange for a larger quota",
-                  more_bytes, *used_bytes_, quota_.total_bytes));
+      UserMessage("this needs {} more bytes, but revisions use {} and uploads {} of your quota of {} bytes; "
+                  "prune or withdraw revisions, or ask the exchange for a larger quota",
+                  more_bytes, used.total_bytes - used.unused_bytes, used.unused_bytes, quota_.total_bytes));
+}
+
+// An upload may await its product's registration, so none is deleted in vain.
+Result<void> Uploads::make_room(std::uint64_t more_bytes, const std::vector<StoredFile>& wanted) {
+  namespace fs = std::filesystem;
+  CIRCULA_TRY(const Usage used, usage());
+  if (used.total_bytes + more_bytes <= quota_.total_bytes) return {};
+  std::set<std::string> kept;
+  for (const StoredFile& file : wanted) kept.insert(crypto::to_hex(file.sha256.view()));
+  std::multimap<fs::file_time_type, fs::path> others;
+  std::error_code failed;
+  for (const fs::directory_entry& upload : fs::directory_iterator(directory_, failed)) {
+    if (!kept.contains(upload.path().stem())) others.emplace(upload.last_write_time(failed), upload.path());
+  }
+  std::uint64_t needed = used.total_bytes + more_bytes;
+  auto end = others.begin();
+  for (; end != others.end() && needed > quota_.total_bytes; ++end)
+    needed -= counted_bytes(Contents::size_at(end->second).value_or(0));
+  for (auto other = others.begin(); other != end && needed <= quota_.total_bytes; ++other) {
+    ledger::system_disk().unlink(other->second);
+    usage_.reset();
+  }
+  return check_room(more_bytes);
 }
 
 Result<void> Uploads::check_size(const StoredFile& file) const {
@@ -65,9 +96,8 @@ Result<std::map<crypto::Digest, std::uint64_t>> Uploads::plan(const std::vector<
     CIRCULA_TRY(check_size(file));
     more_bytes += growth(missing[file.sha256] = resume_offset(file), file.size_bytes);
   }
-  used_bytes_.reset();
   if (missing.empty()) return missing;
-  CIRCULA_TRY(check_room(more_bytes));
+  CIRCULA_TRY(make_room(more_bytes, files));
   return missing;
 }
 
@@ -92,7 +122,8 @@ Result<std::uint64_t> Uploads::append(const StoredFile& file, std::uint64_t offs
     return error(Code::E_REQUEST,
                  UserMessage("a part must have 1 to {} bytes, and end within the file", kPartBytesMax));
   CIRCULA_TRY(check_room(growth(offset, file.size_bytes)));
-  *used_bytes_ += growth(offset, offset + part.size());
+  usage_->total_bytes += growth(offset, offset + part.size());
+  usage_->unused_bytes += growth(offset, offset + part.size());
 
   ledger::DiskCalls& disk = ledger::system_disk();
   const std::string path = path_of(file.sha256) + ".part";
@@ -114,7 +145,7 @@ Result<std::uint64_t> Uploads::append(const StoredFile& file, std::uint64_t offs
     progress_.emplace(file.sha256, progress);
   } else if (progress.hash.finish() != file.sha256) {
     disk.unlink(path);
-    used_bytes_.reset();
+    usage_.reset();
     return error(Code::E_DIGEST,
                  "the uploaded file does not match its digest, and was discarded; upload it again");
   } else if (disk.rename(path, path_of(file.sha256)) != 0) {
@@ -127,9 +158,15 @@ Result<std::uint64_t> Uploads::append(const StoredFile& file, std::uint64_t offs
 Result<void> Uploads::publish(const std::string& signed_statement, std::string_view sums) {
   CIRCULA_TRY(const auto statement, parse_statement(signed_statement));
   CIRCULA_TRY(auto files, files_of(statement, sums));
-  used_bytes_.reset();
-  CIRCULA_TRY(check_room(0));
-  used_bytes_.reset();
+  CIRCULA_TRY(const auto current, store_.folder(statement.folder));
+  // A repeated request only repairs the files.
+  const bool is_repeated = current->chain.number_of(statement.digest.text()) != 0;
+  if (is_repeated && !current->keeps(statement.n)) return {};
+  CIRCULA_TRY(is_repeated ? Result<void>() : check_new_paths(files));
+  // Lists and statements count too, but uploads never block a publication.
+  CIRCULA_TRY(const Usage used, usage());
+  CIRCULA_TRY(used.total_bytes - used.unused_bytes > quota_.total_bytes ? check_room(0) : Result<void>());
+  usage_.reset();
   CIRCULA_TRY([[maybe_unused]] const auto locked, store_.contents().lock());
   std::set<crypto::Digest> uploaded;
   for (Entry& file : files) {
@@ -149,10 +186,7 @@ Result<void> Uploads::publish(const std::string& signed_statement, std::string_v
     return ledger::proof_error(
         UserMessage("the list of files does not match the statement of revision {}", statement.n));
   CIRCULA_TRY(store_.contents().adopt(directory_, uploaded));
-  // A repeated request has only repaired the files.
-  CIRCULA_TRY(const auto current, store_.folder(statement.folder));
-  if (current->chain.number_of(statement.digest.text()) != 0)
-    return store_.repair(statement, std::move(files));
+  if (is_repeated) return store_.repair(statement, std::move(files));
   return store_.add(signed_statement, std::move(files));
 }
 
@@ -167,7 +201,7 @@ Result<void> Uploads::sweep(Seconds wall_s) {
         status.st_mtim.tv_sec + (name.ends_with(".part") ? kUnfinishedSeconds : kUnusedSeconds) < wall_s)
       ledger::system_disk().unlink(path);
   }
-  used_bytes_.reset();
+  usage_.reset();
   return {};
 }
 

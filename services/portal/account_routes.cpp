@@ -1,9 +1,13 @@
 #include "services/portal/account_routes.h"
 
+#include <re2/re2.h>
 #include <boost/json.hpp>
 
 #include "client/text/language.h"
+#include "ledger/values/calendar.h"
 #include "node/runtime/clock.h"
+#include "services/portal/account_log.h"
+#include "services/portal/closures.h"
 #include "services/portal/devices.h"
 #include "services/portal/mailed_codes.h"
 #include "services/portal/notice_queue.h"
@@ -22,9 +26,13 @@ Answer post_code(const Call& call) {
   CIRCULA_TRY(const auto mail, mail_in(body));
   CIRCULA_TRY(const auto language, choice_of(body, "language", {"zh", "en"}));
   CIRCULA_TRY(call.site.code_quota.take(call.request.remote, node::mono_ms()));
+  if (node::mono_ms() < call.site.mail_down_until_ms)
+    return error(Code::E_UNAVAILABLE,
+                 "the portal cannot send mail at present; retry later, or contact the exchange");
   return call.site.store.write([&](Sql& sql) -> Answer {
-    mail_code(sql, mail, language);
-    return no_content();
+    return mail_code(call.site.config, sql, {mail, language, call.request.remote})
+               ? no_content()
+               : json_response({{"limited", true}});
   });
 }
 
@@ -33,7 +41,7 @@ Answer post_confirmation(const Call& call) {
   CIRCULA_TRY(const auto device, hashed_secret(body, "device"));
   CIRCULA_TRY(const auto mail, mail_in(body));
   CIRCULA_TRY(const auto code, text_of(body, "code", 64));
-  return write_attempt(call.site, [&](Sql& sql) -> Answer {
+  return write_attempt(call, {"code", device, mail}, [&](Sql& sql) -> Answer {
     CIRCULA_TRY(const auto salt, confirm_address(sql, device, mail, code));
     return json_response({{"salt", salt}});
   });
@@ -44,7 +52,7 @@ Answer post_vault(const Call& call) {
   CIRCULA_TRY(const auto device, hashed_secret(body, "device"));
   CIRCULA_TRY(const auto proof, hashed_secret(body, "proof"));
   CIRCULA_TRY(settle_accounts_of(call.site, device));
-  return write_attempt(call.site, [&](Sql& sql) -> Answer {
+  return write_attempt(call, {"password", device}, [&](Sql& sql) -> Answer {
     CIRCULA_TRY(const auto account, unlock_account(sql, device, proof));
     return json_response({{"vault", account.vault}});
   });
@@ -56,21 +64,25 @@ Answer post_device(const Call& call) {
   CIRCULA_TRY(const auto proof, hashed_secret(body, "proof"));
   CIRCULA_TRY(const auto successor, parse_successor(body));
   CIRCULA_TRY(settle_accounts_of(call.site, device));
-  return write_attempt(call.site, [&](Sql& sql) -> Answer {
+  return write_attempt(call, {"sign_in", device}, [&](Sql& sql) -> Answer {
     CIRCULA_TRY(const auto account, unlock_account(sql, device, proof));
     if (!remembering_account(sql, device))
-      warn_owner(sql, account, [] { return tr("A new device signed in to your site account"); });
+      warn_owner(sql, account, [&] {
+        // The device chooses its name, so one that could be a link or a number is omitted.
+        static const RE2 plain("[A-Za-z ·]{1,20}");
+        return tr("A new device signed in to your site account") + "\n" +
+               tr("Device: {}. Time: {}. Network address: {}.",
+                  RE2::FullMatch(successor.name, plain) ? successor.name : "?",
+                  ledger::format_time(now_ms() / 1000), call.request.remote);
+      });
     CIRCULA_TRY(replace_device(call.site, sql, account, device, successor));
     return no_content();
   });
 }
 
 boost::json::object session_view(Sql& sql, const SiteAccount& account, const std::string& device) {
-  boost::json::object view{{"mail", account.mail},
-                           {"name", account.name},
-                           {"oid", account.oid},
-                           {"salt", account.salt},
-                           {"keys", account.keys}};
+  boost::json::object view{{"mail", account.mail}, {"name", account.name}, {"oid", account.oid},
+                           {"salt", account.salt}, {"keys", account.keys}, {"time_s", now_ms() / 1000}};
   if (auto row = sql.query("SELECT * FROM applications WHERE id = ?", account.id); row.executeStep()) {
     boost::json::object& application = view["application"].emplace_object();
     for (const char* column : {"id", "kind", "status", "reason"}) {
@@ -105,7 +117,7 @@ Answer post_removal(const Call& call) {
   CIRCULA_TRY(const auto body, call.body({"device", "id", "proof"}));
   CIRCULA_TRY(const auto device, hashed_secret(body, "device"));
   const std::string id = member_of(body, "id") == nullptr ? device : text_at(body, "id");
-  return write_attempt(call.site, [&](Sql& sql) -> Answer {
+  return write_attempt(call, {id == device ? "sign_out" : "device_removal", device}, [&](Sql& sql) -> Answer {
     CIRCULA_TRY(const auto account, remembering_account(sql, device));
     if (id != device) {
       CIRCULA_TRY(const auto proof, hashed_secret(body, "proof"));
@@ -115,6 +127,7 @@ Answer post_removal(const Call& call) {
       return error(Code::E_NOT_FOUND, "that device is not signed in to your site account; reload the page",
                    "id");
     forget_device(sql, id);
+    end_tokens(sql, account.id);
     return no_content();
   });
 }
@@ -127,6 +140,7 @@ Answer change_password(Sql& sql, const SiteAccount& account, const std::string& 
   sql.run("UPDATE rebuild SET is_due = 1");  // the old password opens any copy of the old vault
   sql.run("DELETE FROM devices WHERE account = ? AND device != ?", account.id, device);
   sql.run("DELETE FROM confirmations WHERE mail = ?", account.mail);
+  end_tokens(sql, account.id);
   warn_owner(sql, account, [] { return tr("The password of your site account was changed"); });
   return no_content();
 }
@@ -174,13 +188,20 @@ Answer post_account(const Call& call) {
   if (moves == (member_of(body, "new_proof") != nullptr || member_of(body, "vault") != nullptr))
     return error(Code::E_REQUEST, "specify either new_proof and vault, or mail", "body");
   CIRCULA_TRY(settle_accounts_of(call.site, device));
-  return write_attempt(call.site, [&](Sql& sql) -> Answer {
-    CIRCULA_TRY(remembering_account(sql, device));
-    CIRCULA_TRY(const auto account, unlock_account(sql, device, proof));
-    // Whoever knew the old password or read the old mailbox may have asked to replace the account.
-    if (account.is_approved) erase_unapproved_account(sql, account.mail);
-    return moves ? change_address(sql, account, device, body) : change_password(sql, account, device, body);
-  });
+  std::string id;
+  CIRCULA_TRY(
+      auto response,
+      write_attempt(call, {moves ? "address_change" : "password_change", device}, [&](Sql& sql) -> Answer {
+        CIRCULA_TRY(remembering_account(sql, device));
+        CIRCULA_TRY(const auto account, unlock_account(sql, device, proof));
+        id = account.id;
+        // Whoever knew the old password or read the old mailbox may have asked to replace the account.
+        if (account.is_approved) erase_unapproved_account(sql, account.mail);
+        return moves ? change_address(sql, account, device, body)
+                     : change_password(sql, account, device, body);
+      }));
+  CIRCULA_TRY(list_closure(call.site.store, kClosedPassword, id));
+  return response;
 }
 
 }  // namespace

@@ -92,13 +92,17 @@ bool has_account(const Config& config, Sql& sql, const std::string& party) {
          sql.number("SELECT 1 FROM accounts WHERE id = ?1 OR oid = ?1 AND is_approved", party) != 0;
 }
 
+void mail_owner(Sql& sql, const SiteAccount& account, const std::function<std::string()>& text) {
+  notify_person(sql, kOwnerRecipient, account.mail, account.language, {text, ""});
+}
+
 void warn_owner(Sql& sql, const SiteAccount& account, const std::function<std::string()>& event) {
   const auto text = [&] {
     return event() + "\n" +
            tr("If this was not you, replace your keys at once with your organisation's recovery code, or ask "
               "its officer to revoke them.");
   };
-  notify_person(sql, kOwnerRecipient, account.mail, account.language, {text, ""});
+  mail_owner(sql, account, text);
 }
 
 void erase_unapproved_account(Sql& sql, const std::string& mail) {

@@ -20,6 +20,7 @@ struct SiteAccount {
 // Whether this application or organisation uses the site.
 [[nodiscard]] bool has_account(const Config& config, Sql& sql, const std::string& party);
 
+void mail_owner(Sql& sql, const SiteAccount& account, const std::function<std::string()>& text);
 // `event` must contain no user's text, because the mail goes on to mention the recovery code.
 void warn_owner(Sql& sql, const SiteAccount& account, const std::function<std::string()>& event);
 void erase_unapproved_account(Sql& sql, const std::string& mail);

@@ -58,7 +58,7 @@ bool has_further_tokens(const Call& call, const boost::json::object& body) {
   const auto has_signed = [&](const boost::json::value& key, const boost::json::value& token) {
     if (!token.is_string()) return false;
     const auto signer = verify_token(token.get_string(), call.request.origin, service::wall_seconds());
-    return signer && crypto::to_hex(signer->view()) == text_at(object_in(key), "public_key");
+    return signer && crypto::to_hex(signer->key.view()) == text_at(object_in(key), "public_key");
   };
   return std::equal(keys.begin() + 1, keys.end(), tokens.begin(), tokens.end(), has_signed);
 }

@@ -8,7 +8,9 @@
 #include "ledger/members/identity.pb.h"
 #include "node/runtime/clock.h"
 #include "services/portal/account_form.h"
+#include "services/portal/account_log.h"
 #include "services/portal/erasure.h"
+#include "services/portal/mailed_codes.h"
 #include "services/portal/notices.h"
 #include "services/portal/uploads.h"
 
@@ -93,11 +95,12 @@ Result<void> check_applicant(const Call& call, const ApplicationForm& form) {
 
 Result<void> check_queue(const Site& site, Sql& sql, const ApplicationForm& form, const std::string& id,
                          const std::string& reviewer) {
+  // Applicants with a confirmed mailbox have queues of their own.
   const auto pending = [&](const std::optional<std::string>& of) {
     return sql.number(
         "SELECT count(*) FROM applications WHERE status = 'pending' AND id != ?1 AND (?2 IS NULL OR reviewer "
-        "= ?2)",
-        id, of);
+        "= ?2) AND ifnull(form ->> 'site', 0) = ?3",
+        id, of, form.details.contains("site"));
   };
   // Strangers must not block the reset of a password. An approved account has at most one such application.
   const bool replaces_account = !array_at(form.details, "revokes").empty();
@@ -145,13 +148,18 @@ Answer post_application(const Call& call) {
   CIRCULA_TRY(auto form, parse_application(call, body));
   CIRCULA_TRY(check_applicant(call, form));
   CIRCULA_TRY(const auto account, check_account_form(call, body, form));
-  CIRCULA_TRY(call.site.application_quota.take(call.request.remote, node::mono_ms()));
-  return write_attempt(call.site, [&](Sql& sql) -> Answer {
-    const std::string& id = call.caller.key;
+  const std::string &id = call.caller.key,
+                    mail = node::lower_case(text_at(object_at(form.details, "contact"), "email"));
+  const auto save = [&](Sql& sql) -> Answer {
     CIRCULA_TRY(account ? create_account(call.site, sql, id, form, *account) : keep_account(sql, id, form));
+    // Only its reader can spend a mailbox's quota, so neighbours cannot block a customer.
+    CIRCULA_TRY(call.site.application_quota.take(
+        form.details.contains("site") ? mailbox_of(mail) : call.request.remote, node::mono_ms()));
     CIRCULA_TRY(const auto application, save_application(call.site, sql, id, form));
     return json_response(application_view(sql, application), 201);
-  });
+  };
+  return account ? write_attempt(call, {"application", account->device, mail}, save)
+                 : call.site.store.write(save);
 }
 
 Answer list_applications(const Call& call) {

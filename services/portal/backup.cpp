@@ -6,6 +6,8 @@
 
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
+#include "services/portal/closures.h"
+#include "services/portal/devices.h"
 #include "services/portal/mailed_codes.h"
 
 namespace circula::cli::portal {
@@ -80,15 +82,28 @@ Result<CopiedStore> fill_copy(const std::string& from, Store* live, const std::s
     // A device may be removed, or a code used, after this copy.
     for (const char* statement : {"DELETE FROM devices", "DELETE FROM codes", "DELETE FROM guesses"})
       sql.run(statement);
+    for (const std::string& account : sql.texts("SELECT id FROM accounts")) end_tokens(sql, account);
     forget_expired_codes(sql);
     return copied;
   });
 }
 
+// The portal removes the erased files, and finishes the erasures that need the ledger, when it starts.
+Result<service::Repeated> repeat_closures(const std::string& draft, const std::string& to,
+                                          const StoreOwner& owner,
+                                          const std::optional<std::string>& closures) {
+  CIRCULA_TRY(const auto store, Store::open(draft, owner));
+  CIRCULA_TRY(const auto repeated,
+              service::ClosureList(to).repeat(closures, std::bind_front(&close_again, std::ref(*store))));
+  CIRCULA_TRY(repeated.closures == 0 ? Result<void>() : store->purge(Store::Waits::kYes));
+  return repeated;
+}
+
 }  // namespace
 
 Result<CopiedStore> copy_store(Source source, const std::string& from, const std::string& to,
-                               const StoreOwner& owner, const std::string& earlier) {
+                               const StoreOwner& owner, const std::string& earlier,
+                               const std::optional<std::string>& closures) {
   namespace fs = std::filesystem;
   std::error_code failed;
   if (!exists(Store::database_in(from)))
@@ -106,12 +121,22 @@ Result<CopiedStore> copy_store(Source source, const std::string& from, const std
     CIRCULA_TRY(live, Store::open(from, owner));
   }
   const std::string draft = to + "/incomplete";
+  const auto listed = service::ClosureList::read(from);
   auto copied = fill_copy(from, live.get(), draft, to, owner, earlier);
+  if (const auto written =
+          copied && listed ? write_text(to + service::kClosuresName, *listed) : Result<void>();
+      !written)
+    copied = written.error();
+  if (copied && source == Source::kBackup) {
+    const auto repeated = repeat_closures(draft, to, owner, closures);
+    copied->repeated = repeated ? *repeated : service::Repeated();
+    if (!repeated) copied = repeated.error();
+  }
   if (copied && ledger::system_disk().rename(Store::database_in(draft), Store::database_in(to)) != 0)
     copied = ledger::disk_error("cannot rename {}", Store::database_in(draft));
   fs::remove_all(draft, failed);
   if (!copied) {
-    fs::remove_all(to + "/files", failed);
+    for (const fs::directory_entry& entry : fs::directory_iterator(to, failed)) fs::remove_all(entry, failed);
     return copied;
   }
   if (source == Source::kBackup && !copied->damaged.empty()) {

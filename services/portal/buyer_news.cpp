@@ -23,36 +23,11 @@ Result<std::vector<std::string>> titles_named_by(Nodes& nodes, api::RegFreeze fr
   return data ? data->fields().assets() : std::vector<std::string>();
 }
 
-// Those that the operator can read, for the frozen titles and, if the order includes them, all derived titles.
-Result<std::set<std::string>> licensees_under(Nodes& nodes, api::RegFreeze freeze) {
-  CIRCULA_TRY(auto titles, titles_named_by(nodes, freeze));
-  std::set<std::string> seen(titles.begin(), titles.end()), licensees;
-  while (!titles.empty()) {
-    const std::string title = std::move(titles.back());
-    titles.pop_back();
-    std::string target = fmt::format("/v1/related?to={}/{}&kind=licence,grant{}&limit=1000",
-                                     title.starts_with("as-") ? "asset" : "product", title,
-                                     freeze.with_products() ? ",product,asset" : "");
-    while (!target.empty()) {
-      CIRCULA_TRY(const auto page, api::as<api::Related>(nodes.get(target)));
-      for (const api::RelatedSubject& one : page.subjects()) {
-        if (one.kind() == "asset" || one.kind() == "product") {
-          const std::string derived = one.id().substr(0, one.id().find('/'));
-          if (seen.insert(derived).second) titles.push_back(derived);
-        } else if (one.standing() != "expired" && one.standing() != "terminated") {
-          licensees.insert(one.fields<api::LicenceState>().licensee());
-        }
-      }
-      target = page.next();
-    }
-  }
-  return licensees;
-}
-
 Result<void> add_news(Nodes& nodes, api::Change change, News& news) {
   if (change.kind() == "reg_order") {
     const auto order = change.value<api::RegOrderState>();
-    CIRCULA_TRY(const auto licensees, licensees_under(nodes, order.freeze()));
+    CIRCULA_TRY(const auto titles, titles_named_by(nodes, order.freeze()));
+    CIRCULA_TRY(const auto licensees, licensees_under(nodes, titles, order.freeze().with_products()));
     for (const std::string& oid : licensees) news.emplace_back(oid, freeze_notice(order.lifted_at_s() != 0));
   } else if (change.effect().type() == ledger::kEffectMilestoneSettled) {
     const auto contract = change.value<api::ContractState>();
@@ -71,6 +46,31 @@ bool is_lasting(const Error& failure) {
 }
 
 }  // namespace
+
+Result<std::set<std::string>> licensees_under(Nodes& nodes, std::vector<std::string> titles,
+                                              bool with_derived) {
+  std::set<std::string> seen(titles.begin(), titles.end()), licensees;
+  while (!titles.empty()) {
+    const std::string title = std::move(titles.back());
+    titles.pop_back();
+    std::string target = fmt::format("/v1/related?to={}/{}&kind=licence,grant{}&limit=1000",
+                                     title.starts_with("as-") ? "asset" : "product", title,
+                                     with_derived ? ",product,asset" : "");
+    while (!target.empty()) {
+      CIRCULA_TRY(const auto page, api::as<api::Related>(nodes.get(target)));
+      for (const api::RelatedSubject& one : page.subjects()) {
+        if (one.kind() == "asset" || one.kind() == "product") {
+          const std::string derived = one.id().substr(0, one.id().find('/'));
+          if (seen.insert(derived).second) titles.push_back(derived);
+        } else if (one.standing() != "expired" && one.standing() != "terminated") {
+          licensees.insert(one.fields<api::LicenceState>().licensee());
+        }
+      }
+      target = page.next();
+    }
+  }
+  return licensees;
+}
 
 Result<bool> announce_news(Site& site, Nodes& nodes) {
   CIRCULA_TRY(const auto position, site.store.read([](Sql& sql) -> Result<std::string> {

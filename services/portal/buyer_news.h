@@ -4,9 +4,15 @@
 // repeats one.
 #pragma once
 
+#include <set>
+
 #include "services/portal/site.h"
 
 namespace circula::cli::portal {
+
+// The current ones that the operator can read.
+[[nodiscard]] Result<std::set<std::string>> licensees_under(Nodes& nodes, std::vector<std::string> titles,
+                                                            bool with_derived);
 
 // Reads one page of the change feed, and returns whether it has more. A new store starts at the feed's end.
 [[nodiscard]] Result<bool> announce_news(Site& site, Nodes& nodes);

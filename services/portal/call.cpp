@@ -16,6 +16,8 @@
 namespace circula::cli::portal {
 namespace {
 
+constexpr std::size_t kBodyValuesMax = 200;  // an application with 8 keys has under 100
+
 std::set<std::string> set_of(const std::vector<std::string>& oids) { return {oids.begin(), oids.end()}; }
 
 Error bad_field(UserMessage detail, std::string_view field) {
@@ -39,8 +41,14 @@ std::string recent_member(const Site& site, std::string_view authorization) {
 
 Result<void> Call::admit(Need need) {
   if (const auto token = request.bearer_token()) {
-    CIRCULA_TRY(const auto key, verify_token(*token, request.origin, service::wall_seconds()));
-    caller.key = crypto::to_hex(key.view());
+    CIRCULA_TRY(const auto jwt, verify_token(*token, request.origin, service::wall_seconds()));
+    caller.key = crypto::to_hex(jwt.key.view());
+    CIRCULA_TRY(site.store.read([&](Sql& sql) -> Result<void> {
+      if (jwt.issued_s >= sql.number("SELECT before_s FROM ended_tokens WHERE public_key = ?", caller.key))
+        return {};
+      return error(Code::E_SESSION,
+                   "a device of this account was signed out since the token was made; sign a new token");
+    }));
     CIRCULA_TRY(const auto answer, site.nodes.get_or_recent("/v1/readers?keys=" + caller.key));
     const api::ReadersKeysItem state = only_key(answer);
     caller.registered_for = state.oid();
@@ -91,7 +99,7 @@ Result<boost::json::object> Call::body(std::initializer_list<std::string_view> m
                                        std::size_t bytes_max) const {
   if (request.body.size() > bytes_max)
     return error(Code::E_SIZE, UserMessage("the body of this request can have at most {} bytes", bytes_max));
-  const auto parsed = ledger::parse_json(crypto::as_text(request.body));
+  const auto parsed = ledger::parse_json(crypto::as_text(request.body), {}, kBodyValuesMax);
   if (!parsed) return bad_field(parsed.error().detail, parsed.error().field);
   return object_with(&*parsed, members, "body");
 }

@@ -49,6 +49,9 @@ constexpr node::ConfigKey kPortalKeys[] = {
     {"identity.phone", "string", "", "Telephone number for customers."},
     {"identity.email", "string", "", "Mail address for customers."},
     {"identity.address", "string", "", "Postal address."},
+    {"identity.links", "list", "",
+     "Up to 6 links for the foot of every page, as tables with the keys `text` and `url`. A mainland site "
+     "must link its ICP filing number to `https://beian.miit.gov.cn`."},
     {"bank_accounts", "list", "",
      "Public details for deposits, as tables with the keys `currency`, `bank`, `holder` and `number`."},
     {"mail.url", "string", "",
@@ -73,7 +76,11 @@ constexpr node::ConfigKey kPortalKeys[] = {
     {"robots.ca_file", "string", "", "As mail.ca_file, for webhooks."},
     {"limits.requests_per_minute", "integer", "1200",
      "Requests from one IPv4 address or IPv6 /64 network. One organisation has half as many."},
-    {"limits.applications_per_day", "integer", "10", "Applications from one such address."},
+    {"limits.applications_per_day", "integer", "10",
+     "Applications from one such address, or with one confirmed mailbox."},
+    {"limits.new_codes_per_day", "integer", "200",
+     "Codes for all mail addresses that have no approved account. Keep it well below your mail provider's "
+     "daily limit."},
     {"limits.organisation_mib", "integer", "1024", "Documents of one organisation."},
     {"limits.reserve_mib", "integer", "256", "Free disk space that is kept for messages and notices."},
     service::kLogLevelKey,
@@ -94,6 +101,7 @@ class PortalConfigReader : service::ConfigReader {
       config.public_nodes.push_back(origin_of(url, "public_node"));
     config.hosting = origin_of(line_of("hosting"), "hosting");
     read_identity(config);
+    read_links(config);
     read_bank_accounts(config);
     read_mail(config.mail);
     config.has_site = value_of("site", false);
@@ -107,6 +115,7 @@ class PortalConfigReader : service::ConfigReader {
     config.robots_ca_file = path_of("robots.ca_file");
     config.requests_per_minute = limit_of("limits.requests_per_minute");
     config.applications_per_day = limit_of("limits.applications_per_day");
+    config.new_codes_per_day = limit_of("limits.new_codes_per_day");
     config.organisation_bytes = limit_of("limits.organisation_mib") << kMibShift;
     config.reserve_bytes = limit_of("limits.reserve_mib") << kMibShift;
     return config;
@@ -147,6 +156,24 @@ class PortalConfigReader : service::ConfigReader {
           UserMessage("expected a list of up to {} full ids of listings, as in the address of a product page",
                       kFeaturedMax),
           "identity.featured");
+  }
+
+  void read_links(Config& config) {
+    constexpr std::size_t kLinksMax = 6;
+    const auto list = table_.at_path("identity.links");
+    bool is_valid = !list || list.is_array();
+    for (std::size_t at = 0; list[at]; ++at) {
+      const std::string entry = fmt::format("identity.links[{}].", at), text = line_of(entry + "text"),
+                        url = line_of(entry + "url", 500);
+      is_valid = is_valid && at < kLinksMax && !text.empty() && list[at].as_table()->size() == 2 &&
+                 (url.starts_with("https://") || url.starts_with("http://"));
+      config.links.push_back(boost::json::object{{"text", text}, {"url", url}});
+    }
+    if (!is_valid)
+      fault(UserMessage(
+                "expected a list of up to {} tables, each with a text and a url that starts with https://",
+                kLinksMax),
+            "identity.links");
   }
 
   void read_bank_accounts(Config& config) {

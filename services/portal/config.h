@@ -30,12 +30,14 @@ struct Config : service::Config {
   std::string name, name_en, logo_file, invitation, invitation_en;
   boost::json::object contact;
   boost::json::array bank_accounts;
+  boost::json::array links;
   boost::json::array featured;  // ids of listings
   MailConfig mail;
   std::map<std::string, std::vector<std::string>, std::less<>>
       robot_origins;  // by kind, for those that have any
   std::string robots_ca_file;
-  std::uint64_t requests_per_minute = 0, applications_per_day = 0, organisation_bytes = 0, reserve_bytes = 0;
+  std::uint64_t requests_per_minute = 0, applications_per_day = 0, new_codes_per_day = 0,
+                organisation_bytes = 0, reserve_bytes = 0;
 
   [[nodiscard]] std::vector<std::string> channel_kinds() const;
 };

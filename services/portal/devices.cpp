@@ -85,16 +85,6 @@ Result<SiteAccount> unlock_account(Sql& sql, const std::string& device, const st
   return account;
 }
 
-Answer write_attempt(Site& site, const std::function<Answer(Sql&)>& work) {
-  Answer answer;
-  CIRCULA_TRY(site.store.write([&](Sql& sql) -> Result<void> {
-    answer = work(sql);
-    if (answer || answer.error().field == "code" || answer.error().field == "proof") return {};
-    return answer.error();
-  }));
-  return answer;
-}
-
 Result<void> replace_device(const Site& site, Sql& sql, const SiteAccount& account, const std::string& device,
                             const NewDevice& successor) {
   if (successor.keys.empty() != (account.oid == site.oid))
@@ -114,6 +104,13 @@ Result<void> replace_device(const Site& site, Sql& sql, const SiteAccount& accou
 void forget_device(Sql& sql, const std::string& device) {
   sql.run("DELETE FROM devices WHERE device = ?", device);
   sql.run("DELETE FROM confirmations WHERE device = ?", device);
+}
+
+void end_tokens(Sql& sql, const std::string& account) {
+  sql.run(
+      "INSERT OR REPLACE INTO ended_tokens SELECT value ->> 'public_key', ? FROM accounts, json_each(keys) "
+      "WHERE accounts.id = ?",
+      now_ms() / 1000, account);
 }
 
 void forget_unused_devices(Sql& sql) {

@@ -22,13 +22,12 @@ struct NewDevice {
 // The account that the password opens for a remembered, or else a confirmed, device. Call it in write_attempt().
 [[nodiscard]] Result<SiteAccount> unlock_account(Sql& sql, const std::string& device,
                                                  const std::string& proof);
-// A transaction that also commits after a wrong code or password, so that the attempt is counted.
-[[nodiscard]] Answer write_attempt(Site& site, const std::function<Answer(Sql&)>& work);
-
 [[nodiscard]] Result<void> replace_device(const Site& site, Sql& sql, const SiteAccount& account,
                                           const std::string& device, const NewDevice& successor);
 // With its confirmation.
 void forget_device(Sql& sql, const std::string& device);
+// Refuses the portal tokens that the account's keys have signed so far. Its remaining devices sign new ones.
+void end_tokens(Sql& sql, const std::string& account);
 void forget_unused_devices(Sql& sql);
 
 }  // namespace circula::cli::portal

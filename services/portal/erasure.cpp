@@ -85,7 +85,8 @@ int erase_organisation(Sql& sql, const std::string& oid) {
     rows += erase_application(sql, id);
   for (const char* statement :
        {"DELETE FROM key_names WHERE oid = ?", "DELETE FROM recipients WHERE party = ?",
-        "DELETE FROM listed_threads WHERE party = ?", "DELETE FROM invoice_details WHERE oid = ?"})
+        "DELETE FROM listed_threads WHERE party = ?", "DELETE FROM invoice_details WHERE oid = ?",
+        "DELETE FROM lost_records WHERE oid = ?"})
     rows += sql.run(statement, oid);
   sql.run("DELETE FROM recipients WHERE party = ?", owner_of_removed_channels(oid));
   sql.run("INSERT OR IGNORE INTO erasing SELECT owner, digest, owner FROM uploads WHERE owner = ?", oid);

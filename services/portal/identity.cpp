@@ -59,6 +59,7 @@ Result<std::vector<node::Route>> identity_routes(Site& site, const std::string& 
       {"contact", config.contact},
       {"bank_accounts", config.bank_accounts},
       {"featured", config.featured},
+      {"links", config.links},
       {"channels", boost::json::array(channels.begin(), channels.end())},
       {"upload_headers", true},  // without it, the signing app of 0.5.0 would send parameters
       {"document_bytes", kDocumentBytesMax},

@@ -1,10 +1,12 @@
 #include "services/portal/invoice_details.h"
 
+#include <re2/re2.h>
 #include <boost/json.hpp>
 
 #include "ledger/members/identity.pb.h"
 #include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"
+#include "services/portal/accounts.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -31,12 +33,16 @@ Answer get_invoice_details(const Call& call) {
 }
 
 Answer post_invoice_details(const Call& call) {
+  CIRCULA_TRY(refuse_device_key(call));
   CIRCULA_TRY(const auto body,
               call.body({"name", "taxpayer_number", "kind", "address", "phone", "bank", "account"}));
   boost::json::object details;
   CIRCULA_TRY(details["name"], text_of(body, "name", 300));
   CIRCULA_TRY(details["taxpayer_number"], text_of(body, "taxpayer_number", 40));
-  if (const std::string number = text_at(details, "taxpayer_number"); !ledger::check_oid(number))
+  // Older and foreign numbers have other lengths, and no check digit that we know.
+  static const RE2 other_form("[0-9A-Z]*[0-9][0-9A-Z]*");
+  if (const std::string number = text_at(details, "taxpayer_number");
+      !ledger::check_oid(number) && (number.size() == 18 || !RE2::FullMatch(number, other_form)))
     return error(Code::E_REQUEST,
                  "the taxpayer number must be a unified social credit code of 18 characters; check it "
                  "against the business licence",

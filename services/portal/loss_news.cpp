@@ -4,6 +4,11 @@
 #include <boost/json.hpp>
 
 #include "client/nodes/responses.h"
+#include "ledger/values/object_id.h"
+#include "services/common/closure_list.h"
+#include "services/common/connector_responses.h"
+#include "services/portal/accounts.h"
+#include "services/portal/buyer_news.h"
 #include "services/portal/notices.h"
 
 namespace circula::cli::portal {
@@ -11,6 +16,32 @@ namespace {
 
 bool is_first_announcement(Sql& sql, const std::string& event) {
   return sql.run("INSERT OR IGNORE INTO announced VALUES (?)", event) != 0;
+}
+
+void notify_all(Sql& sql, const Notice& notice) {
+  for (const std::string& party :
+       sql.texts("SELECT party FROM recipients WHERE party NOT GLOB ?", kPersonRecipients))
+    notify(sql, party, notice);
+}
+
+Result<void> announce_withdrawal(Site& site, Nodes& nodes, const api::WithdrawnProduct& withdrawal) {
+  const std::string product = withdrawal.product(),
+                    event = "withdrawn/" + boost::json::serialize(withdrawal.json());
+  CIRCULA_TRY(const bool is_known, site.store.read([&](Sql& sql) -> Result<bool> {
+    return sql.number("SELECT 1 FROM announced WHERE event = ?", event) != 0;
+  }));
+  if (is_known || !ledger::parse_object_id(ledger::ObjectKind::kProduct, product)) return {};
+  CIRCULA_TRY(const auto licensees, licensees_under(nodes, {product}, false));
+  const auto text = [&] {
+    return tr("Files of a product that you bought were withdrawn ({})", product.substr(0, 9)) + "\n" +
+           tr("Open the purchase's files to see whether you received them. If so, delete your copies, and "
+              "reject the delivery to receive a replacement.");
+  };
+  return site.store.write([&](Sql& sql) -> Result<void> {
+    if (!is_first_announcement(sql, event)) return {};
+    for (const std::string& oid : licensees) notify(sql, oid, {text, "#/purchases"});
+    return {};
+  });
 }
 
 }  // namespace
@@ -28,26 +59,53 @@ Result<void> announce_restart(Site& site, Nodes& nodes) {
   return site.store.write([&](Sql& sql) -> Result<void> {
     if (!is_first_announcement(sql, fmt::format("restart/{}/{}", restart.height(), restart.time_ms())))
       return {};
-    for (const std::string& party :
-         sql.texts("SELECT party FROM recipients WHERE party NOT GLOB ?", kPersonRecipients))
-      notify(sql, party, {text, ""});
+    notify_all(sql, {text, "#/losses"});
     sql.run("UPDATE feed SET position = 'latest'");  // it may point into the lost blocks
     return {};
   });
 }
 
-Result<void> announce_missing_files(Site& site) {
+Result<void> announce_restore(Site& site) {
+  const std::int64_t reopened_s = service::ClosureList(site.store.directory()).reopened_s();
+  if (reopened_s == 0) return {};
+  const auto text = [] {
+    return tr("The portal was restored from a backup") + "\n" +
+           tr("If you have recently changed a password or mail address, or removed a notice address, repeat "
+              "that: the old one may work again.");
+  };
+  return site.store.write([&](Sql& sql) -> Result<void> {
+    if (!is_first_announcement(sql, fmt::format("restore/{}", reopened_s))) return {};
+    notify_all(sql, {text, "#/settings"});
+    for (const std::string& id :
+         sql.texts("SELECT id FROM accounts WHERE mail NOT IN (SELECT lower(address) FROM channels)"))
+      mail_owner(sql, *find_account(sql, id), text);
+    return {};
+  });
+}
+
+Result<void> announce_missing_files(Site& site, Nodes& nodes) {
   if (site.config.hosting.empty()) return {};
   auto http = node::HttpClient::make({.url = site.config.hosting, .timeout = std::chrono::seconds(3)});
-  const auto answer = http ? get_object(*http, "/v1/missing") : http.error();
+  const auto answer = api::as<api::HostLosses>(http ? get_object(*http, "/v1/missing") : http.error());
   if (!answer) return {};
+  for (const api::WithdrawnProduct& withdrawal : answer->withdrawals()) {
+    CIRCULA_TRY(announce_withdrawal(site, nodes, withdrawal));
+  }
   return site.store.write([&](Sql& sql) -> Result<void> {
+    if (const std::int64_t reopened_s = answer->reopened_s();
+        reopened_s != 0 && is_first_announcement(sql, fmt::format("reopened/{}", reopened_s)))
+      notify_all(sql, {[] {
+                         return tr("The exchange's file server was restored from a backup") + "\n" +
+                                tr("If you have recently revoked API keys or links, or withdrawn or pruned "
+                                   "files there, repeat that: they may be back.");
+                       },
+                       ""});
     boost::json::array events;
-    for (const boost::json::value& item : array_at(*answer, "listings")) {
-      const std::string listing = text_at(object_in(item), "listing");
+    for (const api::MissingListing& item : answer->listings()) {
+      const std::string listing = item.listing();
       events.emplace_back("missing/" + listing);
       if (!is_first_announcement(sql, "missing/" + listing)) continue;
-      notify(sql, text_at(object_in(item), "seller"),
+      notify(sql, item.seller(),
              {[] {
                 return tr(
                     "To do: upload a product's files again, or delist it. The exchange does not have them, "

@@ -21,6 +21,8 @@ class Nodes {
       : model_(model), timeout_(timeout), cache_ms_(cache_seconds * 1000) {}
 
   [[nodiscard]] Result<boost::json::object> get(const std::string& target);
+  // A connection of its own, for rare work.
+  [[nodiscard]] NodeClient client() const { return model_.for_service(timeout_); }
   // While no node answers, returns the last answer if it is younger than cache_seconds. E_NOT_PARTY also stands for an
   // unknown object, and E_UNAVAILABLE for every failure of the nodes.
   [[nodiscard]] Result<boost::json::object> get_or_recent(const std::string& target);

@@ -17,6 +17,7 @@ namespace {
 
 constexpr int kLanesPerKind = 4;
 constexpr std::uint64_t kLanePauseMs = 5000;
+constexpr std::uint64_t kMailDownMs = 45'000;  // longer than the pause between retries
 constexpr std::size_t kMailTextBytesMax = 65'536;
 
 }  // namespace
@@ -50,10 +51,15 @@ void Postman::start(std::string origin) {
 
 Result<std::optional<Postman::Letter>> Postman::claim(const Lane& lane) {
   return site_.store.write([&](Sql& sql) -> Result<std::optional<Letter>> {
-    auto row = sql.query(
-        "SELECT * FROM channels JOIN recipients USING (party) WHERE kind = ? AND due_ms <= ? AND id % ? = ? "
-        "ORDER BY due_ms LIMIT 1",
-        lane.kind, now_ms(), kLanesPerKind, lane.number);
+    const auto next = [&](bool with_strangers) {
+      return sql.number(
+          "SELECT id FROM channels WHERE kind = ? AND due_ms <= ? AND id % ? = ? AND (? OR party NOT GLOB ? "
+          "OR EXISTS (SELECT 1 FROM accounts WHERE mail = address AND is_approved)) ORDER BY due_ms LIMIT 1",
+          lane.kind, now_ms(), kLanesPerKind, lane.number, with_strangers, kCodeRecipient + std::string("*"));
+    };
+    const std::int64_t of_customer = next(false);
+    auto row = sql.query("SELECT * FROM channels JOIN recipients USING (party) WHERE id = ?",
+                         of_customer != 0 ? of_customer : next(true));
     if (!row.executeStep()) return std::optional<Letter>();
     Letter letter{number_in(row, "id"), text_in(row, "address"), text_in(row, "secret")};
     const LanguageScope language(language_named(text_in(row, "language")));
@@ -137,7 +143,12 @@ void Postman::drain(Lane& lane) {
   while (!is_stopping_ && node::mono_ms() >= lane.paused_until_ms) {
     const auto letter = claim(lane);
     if (letter && !*letter) return;
-    const auto failure = letter ? send(lane, **letter) : std::nullopt;
+    auto failure = letter ? send(lane, **letter) : std::nullopt;
+    if (letter && lane.kind == kMail)
+      site_.mail_down_until_ms =
+          failure && failure->scope >= SendFailure::Scope::kServer ? node::mono_ms() + kMailDownMs : 0;
+    // Providers also refuse with 550 for a minute, and a code is useless after an hour.
+    if (failure && (*letter)->is_code) failure->is_permanent = false;
     // First, so that no metric shows a code as neither waiting nor sent.
     if (letter && !failure && (*letter)->is_code) ++sent_codes_;
     const auto recorded = letter ? record(**letter, failure) : letter.error();

@@ -10,6 +10,7 @@
 #include "node/runtime/clock.h"
 #include "services/portal/accounts.h"
 #include "services/portal/application_form.h"
+#include "services/portal/closures.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
 #include "services/portal/robots.h"
@@ -161,14 +162,22 @@ Answer post_preferences(const Call& call) {
   for (const int kind : organisation.kinds())
     roles += enum_name(kind, ledger::proto::OrgKind_descriptor()) + " ";
   CIRCULA_TRY(call.site.preference_quota.take(oid, node::mono_ms()));
-  return call.site.store.write([&](Sql& sql) -> Answer {
+  std::set<std::string> removed;
+  CIRCULA_TRY(auto response, call.site.store.write([&](Sql& sql) -> Answer {
+    const auto addresses = [&] { return sql.texts("SELECT address FROM channels WHERE party = ?", oid); };
+    for (const std::string& address : addresses()) removed.insert(address);
     sql.run(
         "INSERT INTO recipients VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0) "
         "ON CONFLICT DO UPDATE SET name = ?2, language = ?3, roles = ?4, immediate = ?5, summary_hour = ?6",
         oid, organisation.profile().name(), language, roles, is_immediate, summary_hour);
     CIRCULA_TRY(replace_channels(sql, call.caller, channels));
+    for (const std::string& address : addresses()) removed.erase(address);
     return json_response(preferences_view(call.site.config, sql, oid));
-  });
+  }));
+  for (const std::string& address : removed) {
+    CIRCULA_TRY(list_closure(call.site.store, kClosedChannel, channel_digest(oid, address)));
+  }
+  return response;
 }
 
 Answer list_key_names(const Call& call) {

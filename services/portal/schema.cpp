@@ -93,7 +93,11 @@ CREATE TABLE IF NOT EXISTS invoice_details (oid TEXT PRIMARY KEY, details TEXT N
 -- The position in the change feed up to which buyers have been notified.
 CREATE TABLE IF NOT EXISTS feed AS SELECT 'latest' AS position;
 
--- The restarts and missing files of which members have been told.
+-- The receipts that members have handed in. `answer` is empty until the operator has settled the matter.
+CREATE TABLE IF NOT EXISTS lost_records (
+  record TEXT, oid TEXT, type INTEGER NOT NULL, signed_ms INTEGER NOT NULL, created_ms INTEGER NOT NULL,
+  answer TEXT NOT NULL, receipt TEXT NOT NULL, PRIMARY KEY (record, oid)) STRICT;
+-- The losses of which members have been told.
 CREATE TABLE IF NOT EXISTS announced (event TEXT PRIMARY KEY) STRICT, WITHOUT ROWID;
 
 -- Whether the database's pages may contain copies of erased rows, as they do after release 0.4.0.
@@ -143,6 +147,16 @@ CREATE TABLE IF NOT EXISTS confirmations (
   id INTEGER PRIMARY KEY, device TEXT NOT NULL UNIQUE, mail TEXT NOT NULL REFERENCES codes (mail) ON DELETE CASCADE,
   salt TEXT NOT NULL, attempts INTEGER NOT NULL, expires_ms INTEGER NOT NULL) STRICT;
 CREATE INDEX IF NOT EXISTS confirmations_of_address ON confirmations (mail);
+-- How many codes a network, a mailbox or all strangers have had in a day that ends at the given time.
+CREATE TABLE IF NOT EXISTS code_counts (name TEXT PRIMARY KEY, count INTEGER NOT NULL, end_ms INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+-- Portal tokens that a key has signed before this time are refused.
+CREATE TABLE IF NOT EXISTS ended_tokens (public_key TEXT PRIMARY KEY, before_s INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+-- Equal events within a minute share a row. It outlives its account, and has no mail address.
+CREATE TABLE IF NOT EXISTS account_log (
+  time TEXT NOT NULL, account TEXT NOT NULL, oid TEXT NOT NULL, event TEXT NOT NULL, result TEXT NOT NULL,
+  address TEXT NOT NULL, count INTEGER NOT NULL, minute INTEGER NOT NULL,
+  UNIQUE (account, minute, event, result, address)) STRICT;
+CREATE INDEX IF NOT EXISTS account_log_by_time ON account_log (minute);
 CREATE TABLE IF NOT EXISTS salt_key AS SELECT hex(randomblob(32)) AS secret;
 
 -- The uploads of an erased thread or organisation, until the ledger has shown which of them a record discloses.

@@ -9,6 +9,7 @@
 #include "node/runtime/clock.h"
 #include "node/runtime/metrics.h"
 #include "services/common/body_pool.h"
+#include "services/common/closure_list.h"
 #include "services/common/host.h"
 #include "services/common/jwt.h"
 #include "services/portal/account_routes.h"
@@ -17,6 +18,8 @@
 #include "services/portal/documents.h"
 #include "services/portal/identity.h"
 #include "services/portal/invoice_details.h"
+#include "services/portal/lost_records.h"
+#include "services/portal/mailed_codes.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
 #include "services/portal/postman.h"
@@ -79,8 +82,8 @@ class Server {
 
   Result<void> listen(std::vector<node::Route> table, const std::string& policy_path) {
     node::HttpOptions options = portal_http_options(site_, bodies_);
-    std::vector groups{&document_routes, &thread_routes, &application_routes, &preference_routes,
-                       &invoice_routes};
+    std::vector groups{&document_routes,   &thread_routes,  &application_routes,
+                       &preference_routes, &invoice_routes, &lost_record_routes};
     if (site_.config.has_site) {
       groups.push_back(&account_routes);
       CIRCULA_TRY(add_web_pages(options, site_.config, policy_path));
@@ -156,6 +159,10 @@ class Server {
                        "AND party NOT GLOB ?",
                        kind, kCodeRecipient + std::string("*")),
             {{"kind", kind}});
+    if (site_.config.has_site)
+      gauge(now, "circula_portal_new_codes_left",
+            "Codes that addresses without an approved account can still get today",
+            new_codes_left(site_.config, sql));
     gauge(now, "circula_portal_pending_applications", "Applications that await review",
           sql.number("SELECT count(*) FROM applications WHERE status = 'pending'"));
     gauge(now, "circula_portal_free_bytes", "Free space on the store's disk", site_.store.free_bytes());
@@ -191,6 +198,7 @@ Result<void> serve(const Config& config, const service::Launch& launch) {
               ledger::DirectoryLock::take(ledger::system_disk(), config.store));
   CIRCULA_TRY(claim_store(config.store));
   CIRCULA_TRY(store->remove_orphans());
+  (void)service::ClosureList(config.store).begin();  // a full disk must not prevent the start
   const bool is_exchange = std::ranges::count(own.kinds, "exchange") != 0;
   Site site{config,      chain_id, own.oid,
             is_exchange, *store,   Nodes(model, std::chrono::seconds(3), config.cache_seconds)};

@@ -22,6 +22,7 @@ struct Site {
   std::atomic<bool> is_exchange;  // as the ledger last reported
   Store& store;
   Nodes nodes;
+  std::atomic<std::uint64_t> mail_down_until_ms = 0;  // by the monotonic clock
   node::Worker file_reader{"downloads"};
 
   Quota address_quota{config.requests_per_minute, std::chrono::minutes(1),

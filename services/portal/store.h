@@ -98,6 +98,7 @@ class Store {
   [[nodiscard]] Result<void> remove_orphans();
   // Writes a consistent copy of the database into a new directory, without blocking other processes.
   [[nodiscard]] Result<void> copy_database(const std::string& directory);
+  [[nodiscard]] const std::string& directory() const { return directory_; }
   [[nodiscard]] std::uint64_t free_bytes() const;
   [[nodiscard]] service::FileStore& files() { return files_; }
 

@@ -20,14 +20,14 @@ Result<crypto::PublicKey> signer_of_token(std::string_view text) {
   return jwt.key;
 }
 
-Result<crypto::PublicKey> verify_token(std::string_view text, const std::string& origin, Seconds now_s) {
+Result<service::Jwt> verify_token(std::string_view text, const std::string& origin, Seconds now_s) {
   CIRCULA_TRY(const auto jwt, service::verify_jwt(kPortalTokenType, text));
   if (!jwt.is_for(origin)) return error(Code::E_SESSION, UserMessage("the token's aud must be {}", origin));
   if (jwt.expires_s - jwt.issued_s > kTokenLifetimeMax)
     return error(Code::E_SESSION,
                  UserMessage("a portal token can last at most {} seconds", kTokenLifetimeMax));
   CIRCULA_TRY(service::check_period(jwt.issued_s, jwt.expires_s, now_s));
-  return jwt.key;
+  return jwt;
 }
 
 }  // namespace circula::cli::portal

@@ -13,8 +13,8 @@ inline constexpr Seconds kTokenLifetimeMax = 3600;
 [[nodiscard]] Result<std::string> sign_token(const std::string& origin, const ledger::KeyHandle& key);
 // Checks only the signature. E_SESSION.
 [[nodiscard]] Result<crypto::PublicKey> signer_of_token(std::string_view text);
-// Returns the key that signed it, which need not be registered. E_SESSION.
-[[nodiscard]] Result<crypto::PublicKey> verify_token(std::string_view text, const std::string& origin,
-                                                     Seconds now_s);
+// Its key need not be registered. E_SESSION.
+[[nodiscard]] Result<service::Jwt> verify_token(std::string_view text, const std::string& origin,
+                                                Seconds now_s);
 
 }  // namespace circula::cli::portal

@@ -2,13 +2,16 @@
 
 #include <boost/algorithm/string.hpp>
 
+#include "crypto/utf8.h"
 #include "ledger/values/text.h"
 #include "node/http/curl_handle.h"
+#include "readers/tables/file_text.h"
 
 namespace circula::cli::portal {
 namespace {
 
 constexpr long kConnectSeconds = 10, kTransferSeconds = 30;
+constexpr long kClosing = 421;
 constexpr std::size_t kAnswerBytesMax = 16'384;
 
 using node::CurlList, node::number_about;
@@ -45,7 +48,7 @@ std::size_t keep_refusal(char* data, std::size_t size, std::size_t count, void* 
 // libcurl reports a refused command as a send error that names it, and a refused message as a weird reply.
 SendFailure mail_failure(CURLcode code, long reply, bool was_sent, const std::string& detail) {
   using enum SendFailure::Scope;
-  constexpr long kClosing = 421, kLoginRequired = 530;
+  constexpr long kLoginRequired = 530;
   const bool is_sender = detail.starts_with("MAIL"), is_permanent = reply >= 500;
   if (code == CURLE_LOGIN_DENIED || reply == kLoginRequired || (is_sender && is_permanent))
     return {"the mail server refused the portal's login or sender address; contact the portal's operator",
@@ -84,9 +87,11 @@ void Transfer::prepare(const std::string& url, const char* protocols, const std:
 }
 
 std::optional<SendFailure> Transfer::send_mail(const MailConfig& config, const std::string& password,
-                                               const std::string& to, std::string_view message) {
+                                               const std::string& to, std::string_view message,
+                                               bool reconnects) {
   CURL* curl = handle_.get();
   prepare(config.url, "smtp,smtps", config.ca_file, config.is_loopback);
+  curl_easy_setopt(curl, CURLOPT_FRESH_CONNECT, static_cast<long>(reconnects));
   if (!config.is_loopback || !config.user.empty())
     curl_easy_setopt(curl, CURLOPT_USE_SSL, static_cast<long>(CURLUSESSL_ALL));
   if (!config.user.empty()) {
@@ -110,7 +115,15 @@ std::optional<SendFailure> Transfer::send_mail(const MailConfig& config, const s
   // Left to itself, libcurl tries only GSSAPI if that is offered. It may choose if the server offers neither of these.
   CURLcode code = send_with(config.auth.empty() ? "AUTH=PLAIN;AUTH=LOGIN" : "AUTH=" + config.auth);
   if (code == CURLE_LOGIN_DENIED && refusal_.empty() && config.auth.empty()) code = send_with("AUTH=*");
+  // The server has closed the idle connection.
+  if (code != CURLE_OK && !reconnects && unread.size() == message.size() &&
+      number_about(curl, CURLINFO_NUM_CONNECTS) == 0 &&
+      number_about(curl, CURLINFO_RESPONSE_CODE) == kClosing)
+    return send_mail(config, password, to, message, true);
   if (code == CURLE_OK) return std::nullopt;
+  // Chinese servers reply in GBK.
+  if (const auto reply = tables::decoded_text(refusal_, crypto::is_utf8(refusal_) ? "utf-8" : "gb18030"))
+    refusal_ = boost::trim_right_copy(reply->text);
   // An erasure cannot reach the log.
   boost::ireplace_all(refusal_, to, "RECIPIENT");
   const std::string detail = detail_.front() == '\0' ? curl_easy_strerror(code) : detail_.c_str();

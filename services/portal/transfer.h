@@ -37,7 +37,8 @@ class Transfer {
   explicit Transfer(const std::atomic<bool>& is_stopping);
 
   [[nodiscard]] std::optional<SendFailure> send_mail(const MailConfig& config, const std::string& password,
-                                                     const std::string& to, std::string_view message);
+                                                     const std::string& to, std::string_view message,
+                                                     bool reconnects = false);
   // Follows no redirect, and reads at most 16 KiB.
   [[nodiscard]] HttpAnswer post_json(const std::string& url, const std::string& body,
                                      const std::string& ca_file);

@@ -8,6 +8,7 @@
 #include "ledger/members/identity.pb.h"
 #include "node/runtime/clock.h"
 #include "node/runtime/event_log.h"
+#include "services/portal/account_log.h"
 #include "services/portal/applications.h"
 #include "services/portal/buyer_news.h"
 #include "services/portal/devices.h"
@@ -68,7 +69,8 @@ Result<void> Watcher::keep_house() {
   CIRCULA_TRY(settle_applications(site_, nodes_));
   CIRCULA_TRY(settle_some_accounts(site_, nodes_));
   CIRCULA_TRY(announce_restart(site_, nodes_));
-  CIRCULA_TRY(announce_missing_files(site_));
+  CIRCULA_TRY(announce_restore(site_));
+  CIRCULA_TRY(announce_missing_files(site_, nodes_));
   return finish_erasures();
 }
 
@@ -94,6 +96,7 @@ void Watcher::maintain_store() {
     drop_undeliverable(sql, site_.config);
     forget_expired_codes(sql);
     forget_unused_devices(sql);
+    forget_old_attempts(sql);
     return {};
   });
   // Members can still read from a full disk.
@@ -126,7 +129,14 @@ Result<void> Watcher::sweep() {
   // Now their counts are current.
   return site_.store.write([&](Sql& sql) -> Result<void> {
     queue_summaries(sql, ledger_ms_);
-    sql.run("UPDATE portal SET is_restored = 0 WHERE is_restored");
+    if (sql.run("UPDATE portal SET is_restored = 0 WHERE is_restored") != 0)
+      notify(sql, site_.oid,
+             {[] {
+                return tr(
+                    "To do: the portal was restored from a backup. Contact the members whose accounts it has "
+                    "lost.");
+              },
+              "#/losses"});
     return {};
   });
 }

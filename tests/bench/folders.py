@@ -18,6 +18,7 @@ from one_node import circula
 from reverse_proxy import free_port, nginx
 
 SETTLING_SECONDS = 2  # `publish` does not cache the digest of a newer file
+REFRESH_SECONDS = 6  # until a running connector serves a new revision
 SMALL_BYTES = 4096
 Cost = tuple[float, float]  # seconds, and peak megabytes
 
@@ -158,12 +159,16 @@ def costs_at(seller: Seller, files: int, revisions: int, rounds: int) -> dict[st
             with running(sale.connector):
                 found["download"] = sale.download()
                 found["connector during the download"] = found["download"][0], megabytes(sale.connector, "VmHWM")
+                sale.change_one_file()
+                sale.publish()
+                time.sleep(REFRESH_SECONDS)
+                found["next download"] = sale.download()
             found["verify"] = cost_of(seller.homes / "buyer", "verify", sale.copy)
             found["backup"] = cost_of(home, "connector", "backup", backup)
             shutil.rmtree(backup)
             for name, cost in found.items():
                 costs.setdefault(name, []).append(cost)
-        costs["prune"] = [cost_of(home, "connector", "prune", "--for", sale.asset, "--before", revisions + rounds)]
+        costs["prune"] = [cost_of(home, "connector", "prune", "--for", sale.asset, "--before", revisions + 2 * rounds)]
     return {name: tuple(map(statistics.median, zip(*values))) for name, values in costs.items()}
 
 

@@ -125,6 +125,7 @@ tests:
       - {series: 'circula_portal_waiting_notices{instance="d"}', values: 3x40 0}
       - {series: 'circula_portal_sent_total{instance="d"}', values: 7x40 10}
       - {series: 'circula_portal_refused_notices{instance="d"}', values: 1x40 0}
+      - {series: 'circula_portal_new_codes_left{instance="d"}', values: 0x40 1}
       - {series: 'circula_portal_free_bytes{instance="e"}', values: 2000000000x40 3000000000}
       - {series: 'circula_portal_certificate_end_seconds{instance="f"}', values: 1200000x40 9000000}
     promql_expr_test:
@@ -136,6 +137,7 @@ tests:
           - {labels: '{alertname="CirculaPortalLagging", instance="c"}', value: 1}
           - {labels: '{alertname="CirculaPortalNoticesStalled", instance="d"}', value: 1}
           - {labels: '{alertname="CirculaPortalNoticesRefused", instance="d"}', value: 1}
+          - {labels: '{alertname="CirculaPortalCodesExhausted", instance="d"}', value: 1}
           - {labels: '{alertname="CirculaPortalDiskLow", instance="e"}', value: 1}
           - {labels: '{alertname="CirculaPortalCertificateExpiring", instance="f"}', value: 1}
       - {expr: *firing, eval_time: 41m, exp_samples: []}

@@ -19,10 +19,12 @@ class Scripted(http.server.BaseHTTPRequestHandler):
 
     replies: list[tuple[int, bytes]] = []
     methods: list[str] = []
+    tokens: set[str | None] = set()
 
     def do_GET(self) -> None:
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         self.methods.append(self.command)
+        self.tokens.add(self.headers["x-amz-security-token"])
         status, body = self.replies.pop(0) if len(self.replies) > 1 else self.replies[0]
         self.send_response(status)
         self.end_headers()
@@ -148,6 +150,7 @@ class Bucket(HostingTest):
         self.connector.configure(
             "hosting.enabled = true", "[s3]", f'url = "http://127.0.0.1:{mock.server_port}/b"', *self.s3[2:]
         )
+        self.set_secret(f"{SECRET_KEY}\nsession")
         self.connector.restart()
         reader.await_revisions(1, 1)
         Scripted.replies = [(503, b"<Code>SlowDown</Code>"), (500, b""), (206, b"day 1")]
@@ -156,6 +159,7 @@ class Bucket(HostingTest):
             Scripted.replies = [reply]
             self.assertEqual(reader.get(1, "daily.csv").status, 503)
             self.await_bucket_problem()
+        self.assertEqual(Scripted.tokens, {"session"})
         Scripted.methods.clear()
         self.publish(SECOND, offer.product)
         await_value(lambda: Scripted.methods.count("PUT") > 1, True)

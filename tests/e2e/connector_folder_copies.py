@@ -16,7 +16,6 @@ from folder_market import (
     Tree,
     claims_of,
     read_tree,
-    refusal,
     statement_after,
     sums_of,
     write_tree,
@@ -196,12 +195,10 @@ class Copies(FolderTest):
         self.assertEqual(reader.get("latest", "kept.csv").status, 503)
         self.connector.await_problem("damaged_store", offer.product)
 
-    def test_one_change_among_the_most_files_costs_few_requests(self) -> None:
+    def test_one_change_among_many_files_costs_few_requests(self) -> None:
         tree = {f"{n // 100}/{n}.csv": b"%d" % (n % 50) for n in range(10_000)}
         asset, licence, reader = self.license_folder(tree)
         self.update(licence, self.copy)
-        excess = write_tree(self.source, tree | {"excess.csv": b""})
-        self.assertRegex(refusal(self.connector.home, "connector", "publish", excess, "--for", asset), "10,?000")
         tree["50/5000.csv"] = b"corrected"
         self.publish(tree, asset)
         reader.await_revisions(1, 2)

@@ -80,11 +80,11 @@ class Publishing(FolderTest):
     def test_statements_form_a_chain_and_equal_files_are_stored_once(self) -> None:
         first, second = {"b": b"same", "a/z": b"same", "a.b": b"other", "é": b""}, {"b": b"same", "c": b"newer"}
         asset, _, reader = self.license_folder(first)
-        write_tree(self.source, {".git/config": b"private", "a/.notes": b"private"})
+        write_tree(self.source, {".git/config": b"private", "a/.env": b"private"})
         (self.source / "unused").mkdir()
         repeated = self.publish(first, asset)
         self.assertEqual((repeated["revision"], repeated["unchanged"]), (1, True))
-        self.assertCountEqual(repeated["skipped"], [".git", "a/.notes"])
+        self.assertCountEqual(repeated["skipped"], [".git", "a/.env"])
         published = self.publish(second, asset)
         self.assertEqual((published["revision"], published["unchanged"], published["size_bytes"]), (2, False, "9"))
         reader.await_revisions(1, 2)
@@ -103,7 +103,10 @@ class Publishing(FolderTest):
             {"n": 2, "time_s": str(now_s), "files": 2, "size_bytes": "9"},
             {"n": 1, "time_s": str(now_s), "files": 4, "size_bytes": "13"},
         ]
-        self.assertEqual(reader.folder(), {"for": asset, "version": 0, "first": 1, "newest": 2, "revisions": revisions})
+        self.assertEqual(
+            reader.folder(),
+            {"for": asset, "version": 0, "first": 1, "newest": 2, "revisions": revisions, "withdrawn": []},
+        )
         self.assertEqual(self.stored_digests() - {digest_of(b"")}, set(map(digest_of, (b"same", b"other", b"newer"))))
 
     def test_names_that_a_buyer_could_not_save_are_refused(self) -> None:

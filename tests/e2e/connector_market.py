@@ -6,6 +6,7 @@ import http.client
 import json
 import os
 import re
+import resource
 import select
 import ssl
 import subprocess
@@ -290,6 +291,13 @@ def await_value(find: Any, wanted: object) -> None:
     while (found := find()) != wanted:
         assert time.monotonic() < deadline, f"expected {wanted}, found {found}"
         time.sleep(0.1)
+
+
+def cap_memory(pid: int, more_mib: int) -> None:
+    """Unless a sanitizer has reserved terabytes."""
+    used = int(re.findall(r"VmData:\s*(\d+)", Path(f"/proc/{pid}/status").read_text())[0]) << 10
+    if used < 1 << 36:
+        resource.prlimit(pid, resource.RLIMIT_DATA, (used + (more_mib << 20),) * 2)
 
 
 def await_reset(download: http.client.HTTPResponse) -> None:

@@ -237,7 +237,10 @@ class Payments(HazardTest):
 
         details = "--details", self.market.file("ICBC, account 0000 4711"), *EXCHANGE
         self.market.submit("provider", "payout-account", "register", *details, "--bank", "ICBC", "--last-four", "4711")
+        task = "confirm_account", f"{self.seller.oid('provider')}@{self.seller.oid('exchange-a')}/CNY"
+        self.assertIn(task, self.tasks("bank"))
         self.market.submit("bank", "payout-account", "confirm", "ICBC 4711", "--payee", "@provider", *details)
+        self.assertNotIn(task, self.tasks("bank"))
         self.seller.advance("--by", "3d")
         self.assertEqual(self.draft_hazard("provider", *payout, "ICBC 4171"), "unconfirmed_account")
         task = "pay", self.market.submit("provider", *payout, "ICBC 4711", "--yes")

@@ -27,7 +27,14 @@ CALLERS = {
     "no": "no token",
     "ap": "an applicant",
 }
-REFUSALS = {"P": "E_NOT_PARTY", "R": "E_ROLE", "S": "E_SESSION", "K": "E_KEY_REUSED", "F": "E_NOT_FOUND"}
+REFUSALS = {
+    "P": "E_NOT_PARTY",
+    "R": "E_ROLE",
+    "S": "E_SESSION",
+    "K": "E_KEY_REUSED",
+    "F": "E_NOT_FOUND",
+    "Q": "E_REQUEST",
+}
 # `+` is a success that shows the row's secret, and `-` a success without it. The rows run in order.
 MATRIX = """
                                                         pa au op ri rx in ou ar ex re un no ap
@@ -70,6 +77,11 @@ GET /v1/invoice-details                                 +  +  -  -  -  -  -  -  
 GET /v1/invoice-details         contract                +  +  +  P  P  P  P  P  P  S  S  S  S
 GET /v1/invoice-details         unknown contract        P  P  P  P  P  P  P  P  P  S  S  S  S
 POST /v1/invoice-details                                +  R  +  +  +  +  +  +  R  S  S  S  S
+POST /v1/lost-records                                   Q  R  Q  Q  Q  Q  Q  Q  R  S  S  S  S
+GET /v1/lost-records                                    +  +  +  -  -  -  -  -  -  S  S  S  S
+GET /v1/lost-records/{record}                           +  +  +  P  P  P  P  P  P  S  S  S  S
+POST /v1/lost-records/{record}                          P  R  -  P  P  P  P  P  R  S  S  S  S
+GET /v1/members-without-account                         P  P  +  P  P  P  P  P  P  S  S  S  S
 GET /v1/applications                                    -  -  +  -  -  -  -  -  -  S  S  S  S
 GET /v1/applications/{id}                               P  P  +  P  P  P  P  P  P  S  S  S  +
 POST /v1/applications/{id}/refusal                      P  R  +  P  P  P  P  P  R  S  S  S  S
@@ -174,10 +186,12 @@ class Access(PortalTest):
             writer.write(thread, "Goodbye").json
         buyer.post(f"/v1/keys/{buyer.key.public}", {"name": "Chairman Wu"})
         buyer.post("/v1/preferences", {"language": "en", "summary_hour": 17, "channels": []}).json
-        details = {"name": "Buyer", "taxpayer_number": "1", "kind": "special", "bank": "Harbour Bank"}
+        details = {"name": "Buyer", "taxpayer_number": "abc", "kind": "special", "bank": "Harbour Bank"}
         self.assertEqual(buyer.post("/v1/invoice-details", details).outcome, "E_REQUEST")
         details["taxpayer_number"] = self.seller.oid("buyer")
         buyer.post("/v1/invoice-details", details).json
+        lost = "ab" * 32
+        self.portal.sql(f"INSERT INTO lost_records VALUES ('{lost}', '{seller.oid('buyer')}', 1, 1, 1, '', 'Receipt')")
 
         requests = {
             "GET /v1/portal": get("/v1/portal", seller.chain_id),
@@ -198,6 +212,11 @@ class Access(PortalTest):
             "GET /v1/invoice-details contract": get(f"/v1/invoice-details?contract={self.contract}", "Harbour Bank"),
             "GET /v1/invoice-details unknown contract": get(f"/v1/invoice-details?contract={unknown}", "Harbour Bank"),
             "POST /v1/invoice-details": post("/v1/invoice-details", details | {"bank": "City Bank"}, "City Bank"),
+            "POST /v1/lost-records": post("/v1/lost-records", b"no receipt", lost),
+            "GET /v1/lost-records": get("/v1/lost-records", lost),
+            "GET /v1/lost-records/{record}": get(f"/v1/lost-records/{lost}", "Receipt"),
+            "POST /v1/lost-records/{record}": post(f"/v1/lost-records/{lost}", {"answer": "Paid"}, "Receipt"),
+            "GET /v1/members-without-account": get("/v1/members-without-account", "members"),
             "GET /v1/applications": get("/v1/applications", "Tidewater"),
             "GET /v1/applications/{id}": get(f"/v1/applications/{application}", "Tidewater"),
             "POST /v1/applications/{id}/refusal": post(

@@ -235,6 +235,7 @@ class Identity(PortalTest):
             'bank_accounts = [{currency = "CNY", bank = "Harbour Bank", holder = "Exchange", number = "4711"}]',
             '[identity]\nname = "海港数据交易所"\nname_en = "Harbour <Exchange>"\nlogo = "logo.png"',
             f'featured = ["{self.offer.listing}"]',
+            'links = [{text = "闽ICP备1号", url = "https://beian.miit.gov.cn"}]',
             'invitation_en = "Join us"\nphone = "0592 123"\nemail = "desk@exchange.example"',
         )
         self.portal.start()
@@ -256,12 +257,12 @@ class Identity(PortalTest):
                 "contact": {"phone": "0592 123", "email": "desk@exchange.example", "address": ""},
                 "bank_accounts": [{"currency": "CNY", "bank": "Harbour Bank", "holder": "Exchange", "number": "4711"}],
                 "featured": [self.offer.listing],
+                "links": [{"text": "闽ICP备1号", "url": "https://beian.miit.gov.cn"}],
                 "admits": True,
                 "channels": [],
                 "upload_headers": True,
                 "document_bytes": 20 << 20,
                 "licence_bytes": 5 << 20,
-                "upload_headers": True,
             },
         )
         self.assertEqual(self.portal.stranger.get("/").headers["Location"], f"https://ledger.example.org/#/join/{oid}")

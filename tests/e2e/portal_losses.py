@@ -1,10 +1,11 @@
 #!/usr/bin/python3
-"""The portal tells members of a restart of the chain, and sellers of missing files."""
+"""The portal tells members of restarts, restores and withdrawals, and takes the receipts of lost records."""
 import json
 import unittest
 
 from api_client import Client, KeyFile
 from connector_nodes import MockNode
+from one_node import run
 from portal_mail import MailTest
 
 
@@ -34,6 +35,36 @@ class Losses(MailTest):
         self.portal.await_idle()
         self.assertEqual([mailbox.count("block 7") for mailbox in (self.buyers, self.sellers)], [1, 1])
         self.assertEqual(self.buyers.count("files again"), 0)
+
+    def test_buyers_hear_of_a_withdrawal_and_everybody_of_a_restore_without_its_list(self) -> None:
+        self.seller.contract(self.offer)
+        withdrawals = [{"product": self.offer.product, "version": 1, "revisions": 1}]
+        self.replies["/v1/missing"] = {"withdrawals": withdrawals, "reopened_s": 1}
+        self.buyers.wait("were withdrawn")
+        self.sellers.wait("file server was restored")
+        self.assertEqual(self.sellers.count("were withdrawn"), 0)
+
+    def test_only_a_genuine_receipt_for_a_missing_record_becomes_a_task(self) -> None:
+        operator, buyer = self.portal.member("exchange-a"), self.portal.member("buyer")
+        clerks = self.subscribe(operator)
+        file = max((self.seller.homes / "provider/receipts").iterdir())
+        receipt = file.read_bytes()
+        self.assertEqual(buyer.post("/v1/lost-records", receipt).outcome, "E_STATE")
+        steps = json.loads(run("verify", file, "--home", self.seller.homes / "provider", "--json"))["steps"]
+        record = next(step["text"][:64] for step in steps if step["step"] == "record")
+        self.replies[f"/v1/records/{record}/status"] = {"status": "unknown"}
+        for forged in b"{}", receipt.replace(b"E_OK", b"E_SIG"):
+            self.assertEqual(buyer.post("/v1/lost-records", forged).outcome, "E_REQUEST")
+        self.assertEqual({buyer.post("/v1/lost-records", receipt).outcome for _ in range(2)}, {"201"})
+        clerks.wait("receipt for a lost record")
+        path = f"/v1/lost-records/{record}"
+        self.assertEqual(operator.get(path).body, receipt)
+        stranger = self.portal.member("vendor-b")
+        self.assertEqual(stranger.get("/v1/lost-records").json["records"], [])
+        self.assertEqual({stranger.get(path).outcome, buyer.post(path, {"answer": "No"}).outcome}, {"E_NOT_PARTY"})
+        self.assertEqual(operator.post(path, {"answer": "Recorded again"}).outcome, "204")
+        self.buyers.wait("has answered your receipt")
+        self.assertEqual([one["answer"] for one in buyer.get("/v1/lost-records").json["records"]], ["Recorded again"])
 
 
 if __name__ == "__main__":

@@ -371,7 +371,11 @@ class Devices(SiteTest):
         self.assertEqual(phone.prove("vault").outcome, "E_SESSION")
         self.await_mail()
         self.assertEqual(self.mailbox(phone).count("A new device"), 1)
-        self.assertEqual(self.mailbox(phone).count("Phone"), 0)
+        thief = phone.another().confirm()
+        thief.keys = phone.keys
+        accepted(thief.prove("devices", **thief.successor_fields() | {"name": "see evil.example"}))
+        self.mailbox(phone).wait("Device: ?")
+        self.assertEqual(self.mailbox(phone).count("evil.example"), 0)
 
     def test_a_new_password(self) -> None:
         owner = self.customer()

@@ -16,7 +16,10 @@ from reverse_proxy import NODE_PROXY, replaced
 PRODUCT, PRICE, DATA = "港口吞吐量", "100.00", "port,containers\nnorth,12\n"
 PORTAL_SETTINGS = """
 site = true
-identity = {name = "港城数据交易所", name_en = "Harbour Data Exchange", phone = "021-5555 0100"}
+identity.name = "港城数据交易所"
+identity.name_en = "Harbour Data Exchange"
+identity.phone = "021-5555 0100"
+identity.links = [{text = "沪ICP备1号", url = "https://beian.miit.gov.cn"}]
 bank_accounts = [{currency = "CNY", bank = "Harbour Bank", holder = "Client funds", number = "6222 0000 1111"}]
 limits = {requests_per_minute = 60000, applications_per_day = 1000}  # all customers share one address
 """

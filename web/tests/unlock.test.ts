@@ -14,6 +14,7 @@ vi.stubGlobal("localStorage", {
 vi.stubGlobal("history", { state: { enteredConnection: stored.get("circula-connection") } });
 vi.stubGlobal("addEventListener", vi.fn());
 vi.stubGlobal("removeEventListener", vi.fn());
+(await import("../src/connection.ts")).sealConnectionWith(await import("../src/connection_seals.ts"));
 const { lockKeys, unlockedKeys } = await import("../src/identity/keys.ts");
 const { signIn, unlock } = await import("../src/identity/unlock.ts");
 

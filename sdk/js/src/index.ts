@@ -43,7 +43,14 @@ export {
 } from "./connector/client.ts";
 export { listEntitlements } from "./connector/entitlements.ts";
 export { fetchRevision, folderLink, type Revision } from "./connector/folder.ts";
-export { fetchHosting, type HostClient, type Hosting, publishRevision } from "./connector/hosting.ts";
+export {
+  deleteUploads,
+  fetchHosting,
+  type HostClient,
+  type Hosting,
+  publishRevision,
+  withdrawRevisions,
+} from "./connector/hosting.ts";
 export { type FolderList, hashFolder, type LocalFolder } from "./connector/local_folder.ts";
 export { createKey, listKeys, type NamedKey, revokeKey } from "./connector/named_keys.ts";
 export { accessToken, type Recipient } from "./connector/token.ts";

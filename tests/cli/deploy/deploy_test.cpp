@@ -175,6 +175,26 @@ TEST_F(Deploying, checks_the_portals_settings_and_files) {
   EXPECT_THAT(text, HasSubstr(line_with("number =") + "portal.bank_accounts[0].number: "));
 }
 
+TEST_F(Deploying, takes_six_links_to_websites_for_the_foot_of_the_site) {
+  std::string links;
+  for (int more = 0; more < 6; ++more) links += R"({text = "Terms", url = "https://a.test"}, )";
+  edit("# links = [", "links = [" + links);
+  EXPECT_THAT(deploy().err, HasSubstr("portal.identity.links: expected a list of up to 6"));
+  edit(R"({ text = "沪ICP备00000000号", url = "https://beian.miit.gov.cn" })", "");
+  EXPECT_EQ(deploy().exit, 0);
+  edit("https://a.test", "javascript:run()");
+  EXPECT_THAT(deploy().err, HasSubstr("portal.identity.links: "));
+}
+
+TEST_F(Deploying, passes_a_whole_external_account_binding_to_the_hosts) {
+  edit("# server = ", "eab_kid = 'first'\nserver = ");
+  EXPECT_THAT(deploy().err, HasSubstr("set both eab_kid and eab_hmac_key"));
+  edit("eab_kid", "eab_hmac_key = 'second'\neab_kid");
+  ASSERT_EQ(deploy().exit, 0);
+  EXPECT_THAT(files("deployment/hosts/b"),
+              ::testing::Contains(::testing::Pair(::testing::_, HasSubstr("acme_key=\"second"))));
+}
+
 TEST_F(Deploying, reads_a_file_from_windows) {
   edit("\n", "\r\n");
   description_.insert(0, "\xEF\xBB\xBF");

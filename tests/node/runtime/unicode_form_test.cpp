@@ -22,7 +22,8 @@ void expect_forms_of_utf8proc(const std::string& text) {
   const std::pair<UnicodeForm, int> forms[] = {
       {UnicodeForm::kNfc, UTF8PROC_COMPOSE},
       {UnicodeForm::kNfkc, UTF8PROC_COMPOSE | UTF8PROC_COMPAT},
-      {UnicodeForm::kNfkdCaseFolded, UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD}};
+      {UnicodeForm::kNfkdCaseFolded, UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD},
+      {UnicodeForm::kNfdCaseFolded, UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD}};
   for (const auto& [form, options] : forms) {
     utf8proc_uint8_t* mapped = nullptr;
     const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()), std::ssize(text),

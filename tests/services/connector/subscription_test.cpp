@@ -104,6 +104,15 @@ TEST_F(Periods, are_redelivered_with_a_revision_that_follows_the_rejection) {
   EXPECT_EQ(step(2, 34), (PeriodStep{kComplete, 5}));
 }
 
+TEST_F(Periods, never_charge_for_withdrawn_revisions) {
+  publish({10, 20});
+  milestone(2).set_status(CONTRACT_STATUS_DELIVERING);
+  chain.withdrawn = {4};
+  EXPECT_EQ(step(2, 30), (PeriodStep{kComplete, 3}));
+  chain.withdrawn = {3, 4};
+  EXPECT_EQ(step(2, 30), PeriodStep{kAwaitRevision});
+}
+
 TEST_F(Periods, never_charge_twice_for_a_revision_if_due_dates_descend) {
   publish({10, 40});
   milestone(2).set_due_s(70 * kDay);

@@ -35,11 +35,32 @@ TEST(FolderLists, have_one_spelling) {
     EXPECT_FALSE(parse_sums(text)) << text;
 }
 
-TEST(FolderLists, have_at_most_10000_files) {
+TEST(FolderLists, keep_earlier_names_and_skip_only_litter) {
+  const boost::json::value vectors = read_json(paths::source("tests/vectors/folder_paths.json")).value();
+  for (const boost::json::value& list : vectors.at("only_earlier").as_array()) {
+    const FileList files{{list.at(0).as_string().c_str()}};
+    EXPECT_TRUE(check_paths(files) && !check_new_paths(files)) << list;
+  }
+  for (const std::string kind : {"litter", "not_litter"}) {
+    for (const boost::json::value& name : vectors.at(kind).as_array())
+      EXPECT_EQ(is_litter(name.as_string()), kind == "litter") << name;
+  }
+}
+
+TEST(FolderLists, have_at_most_200000_files) {
   std::string sums;
-  for (std::size_t n = 0; n < kFilesMax; ++n) sums += fmt::format("{}  {:05}\n", kSomeDigest, n);
+  for (std::size_t n = 0; n < 200'000; ++n) sums += fmt::format("{}  {:06}\n", kSomeDigest, n);
   EXPECT_TRUE(parse_sums(sums));
   EXPECT_EQ(parse_sums(sums + kSomeDigest + "  z\n").error().code, Code::E_LIMIT);
+}
+
+TEST(FolderLists, have_at_most_40_mib) {
+  FileList files;
+  for (std::size_t n = 0; n < 40 * 4096; ++n)
+    files.push_back({fmt::format("{:0189}", n)});  // lines of 256 bytes
+  EXPECT_TRUE(check_paths(files));
+  files.back().path += "0";
+  EXPECT_EQ(check_paths(files).error().code, Code::E_LIMIT);
 }
 
 }  // namespace

@@ -102,7 +102,7 @@ TEST_F(Revisions, stay_in_a_backup_that_the_store_contradicts) {
 TEST_F(Revisions, are_uploaded_in_parts_across_a_restart) {
   const Quota quota{1 << 20, 1 << 20};
   const Revising next = revising({{"a", "abcdef"}, {"empty", ""}}).value();
-  const std::string statement = next.sign(*next.draft(nullptr).value(), now_s).value(),
+  const std::string statement = next.sign(*next.draft(nullptr, false).value(), now_s).value(),
                     sums = format_sums(next.source.files);
   const StoredFile file{crypto::sha256("abcdef"), 6};
   EXPECT_EQ(Uploads(store, quota).append(file, 0, crypto::as_bytes("abc")).value(), 3U);

@@ -20,7 +20,7 @@ TEST(PortalTokens, are_valid_for_one_portal_and_one_hour_and_never_at_a_connecto
   const Seconds before_s = service::wall_seconds();
   const std::string token = sign_token(audience, key).value();
   const Seconds after_s = service::wall_seconds();
-  EXPECT_EQ(verify_token(token, audience, before_s + kTokenLifetimeMax - 1).value(), key.public_key());
+  EXPECT_EQ(verify_token(token, audience, before_s + kTokenLifetimeMax - 1).value().key, key.public_key());
   EXPECT_FALSE(verify_token(token, audience, after_s + kTokenLifetimeMax));
   EXPECT_FALSE(verify_token(token, audience, before_s - service::kClockSkewSeconds - 1));
   EXPECT_FALSE(verify_token(token, "https://other.example", after_s));

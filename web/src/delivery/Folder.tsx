@@ -43,6 +43,11 @@ export function Folder({ folder, revision, isBusy, ...props }: Props) {
   };
   return (
     <>
+      {folder.withdrawn?.length ? (
+        <Banner tone="warning" title={say.withdrawnRevisions(folder.withdrawn.join(", "))}>
+          {say.withdrawnWhy}
+        </Banner>
+      ) : null}
       <Select
         label={say.revision}
         value={String(n)}

@@ -15,6 +15,7 @@ import { asHostFault, HostProblem } from "./HostProblem.tsx";
 import { type Host, hostClient, type Publishing, publish, publishingKey } from "./host.ts";
 import { type Stranded, strandedBuyers } from "./stranded.ts";
 import { Upload, type Uploaded } from "./Upload.tsx";
+import { DeleteUploads, Withdraw } from "./Withdraw.tsx";
 import { words } from "./words.ts";
 
 interface Props {
@@ -83,19 +84,19 @@ export function Revisions({ host, product, seller, pending, onPublished, childre
       setUploaded(undefined);
       onPublished();
     } catch (fault) {
+      const option =
+        fault instanceof LedgerError &&
+        (["allowShrink", "allowWithdrawn"] as const).find((one) => one === fault.field);
+      if (!option) return setNotice(<HostProblem fault={asHostFault(fault)} />);
       const anyway = (
-        <Button kind="danger" onClick={() => publishNext(list, { ...options, allowShrink: true })}>
+        <Button kind="danger" onClick={() => publishNext(list, { ...options, [option]: true })}>
           {say.publishAnyway}
         </Button>
       );
       setNotice(
-        fault instanceof LedgerError && fault.field === "allowShrink" ? (
-          <Banner tone="warning" title={say.shrunk} actions={anyway}>
-            {say.shrunkWhy}
-          </Banner>
-        ) : (
-          <HostProblem fault={asHostFault(fault)} />
-        ),
+        <Banner tone="warning" title={say[option].title} actions={anyway}>
+          {say[option].why}
+        </Banner>,
       );
     } finally {
       setBusy(false);
@@ -139,6 +140,12 @@ export function Revisions({ host, product, seller, pending, onPublished, childre
       />
       {uploaded && <p class="quiet">{say.unpublished}</p>}
       {notice}
+      {hosting && <Withdraw {...{ host, product }} revisions={hosting.revisions} onWithdrawn={again} />}
+      {hosting && hosting.unusedBytes > 0 && !uploaded && (
+        <DeleteUploads {...{ host, seller }} onDeleted={again}>
+          {say.unused(byteSize(hosting.unusedBytes))}
+        </DeleteUploads>
+      )}
     </>
   );
 }

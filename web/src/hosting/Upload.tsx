@@ -1,5 +1,6 @@
 // Takes a file or a folder, and uploads it at once. Leaving the page stops the upload; choosing the data again resumes it.
 import { type FolderList, hashFolder, type LocalFolder, uploadFolder } from "circula";
+import { hiddenPaths } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { byteSize } from "../amount.ts";
@@ -60,11 +61,15 @@ export function Upload({ host, subject, value, onChange, onBusy, actions }: Prop
 
 export function UploadedFacts({ of: { name, files, bytes, skipped } }: { of: Uploaded }) {
   const say = words();
+  const hidden = hiddenPaths(files);
   return (
     <>
       <p>
         <UserText text={name} /> · {contentsText(files.length, bytes)}
       </p>
+      {hidden.length > 0 && (
+        <p>{say.hidden(hidden.length, <UserText text={hidden.slice(0, 5).join(", ")} />)}</p>
+      )}
       {skipped.length > 0 && <p>{say.skipped(<UserText text={skipped.join(", ")} />)}</p>}
     </>
   );

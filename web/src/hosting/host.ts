@@ -52,6 +52,7 @@ export function hostClient({ url }: Host, subject: string, signal?: AbortSignal)
 
 export interface Publishing {
   readonly allowShrink?: boolean;
+  readonly allowWithdrawn?: boolean;
   /** By default, the product's newest. */
   readonly version?: number;
 }

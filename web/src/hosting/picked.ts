@@ -1,10 +1,11 @@
 // Turns chosen or dropped files into the paths of a folder.
+import { isLitter } from "circula/internal";
 
 export interface Picked {
   /** Of the one file or directory. Otherwise that of the first. */
   readonly name: string;
   readonly files: ReadonlyMap<string, File>;
-  /** The files and directories whose names start with a dot. */
+  /** The files and directories of tools, and credentials. */
   readonly skipped: readonly string[];
 }
 
@@ -18,8 +19,9 @@ function pickedFrom(entries: readonly Entry[]): Picked {
   const skipped = new Set<string>();
   for (const [whole, file] of entries) {
     const path = whole.slice(start);
-    const [hidden] = /^(.*?\/)??\.[^/]*/s.exec(path) ?? [];
-    if (hidden) skipped.add(hidden);
+    const names = path.split("/");
+    const at = names.findIndex(isLitter);
+    if (at >= 0) skipped.add(names.slice(0, at + 1).join("/"));
     else if (file) files.set(path, file);
   }
   return { name, files, skipped: [...skipped] };
@@ -37,9 +39,7 @@ async function entriesOf(entry: FileSystemEntry): Promise<Entry[]> {
   const found: Entry[][] = [];
   for (let batch = await next(); batch.length > 0; batch = await next()) {
     for (const child of batch)
-      found.push(
-        child.name.startsWith(".") ? [[`${path}/${child.name}`, undefined]] : await entriesOf(child),
-      );
+      found.push(isLitter(child.name) ? [[`${path}/${child.name}`, undefined]] : await entriesOf(child));
   }
   return found.flat();
 }

@@ -22,6 +22,7 @@ import {
   unlockedKeys,
 } from "./keys.ts";
 import { type KeyState, keyStatus } from "./registered.ts";
+import { confirmed } from "./site/device.ts";
 import { words } from "./words.ts";
 
 interface Checked {
@@ -154,7 +155,7 @@ function unlockedKey({ key, seed, fileName }: NewKey, { oid, usage }: KeyState, 
 }
 
 const portalTokens = (seed: Uint8Array, status: Status) =>
-  Promise.all(portalUrls(status).map((url) => portalToken(url, seed)));
+  Promise.all(portalUrls(status).map((url) => portalToken(url, seed, undefined, confirmed.portalS)));
 
 export async function openTokens(seed: Uint8Array, status: Status): Promise<Tokens> {
   const portals = await portalTokens(seed, status);

@@ -17,6 +17,8 @@ export interface PortalIdentity {
   readonly name: Readonly<Record<Language, string>>;
   readonly invitation: Readonly<Record<Language, string>>;
   readonly logo: string;
+  /** Absent in 0.5.0. */
+  readonly links?: readonly Readonly<Record<"text" | "url", string>>[];
   readonly contact: Readonly<Record<"phone" | "email" | "address", string>>;
   readonly bank_accounts: readonly Readonly<Record<"currency" | "bank" | "holder" | "number", string>>[];
   /** Present if the portal serves the web UI and keeps accounts. */
@@ -124,6 +126,7 @@ export type NewDevice = Readonly<Record<"successor" | "device_keys" | "name", st
 /** `POST /v1/site/session`. */
 export interface SiteSession
   extends Readonly<Record<"mail" | "name" | "oid" | "salt" | "device_keys", string>> {
+  readonly time_s: number;
   readonly keys: readonly Readonly<Record<"public_key" | "usage", string>>[];
   readonly application?: Pick<Application, "id" | "kind" | "status" | "reason">;
   readonly devices: readonly (Readonly<Record<"id" | "name" | "used_ms", string>> & {
@@ -155,4 +158,10 @@ export interface InvoiceDetails
   readonly name: string;
   readonly taxpayer_number: string;
   readonly kind: "ordinary" | "special";
+}
+
+/** An item of `GET /v1/lost-records`. */
+export interface LostRecord
+  extends Readonly<Record<"record" | "oid" | "answer" | "signed_ms" | "created_ms", string>> {
+  readonly type: number;
 }

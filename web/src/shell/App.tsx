@@ -8,11 +8,12 @@ import { Button } from "../components/Button.tsx";
 import { Loading } from "../components/Loading.tsx";
 import { lazy } from "../components/lazy.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
-import { publicLink } from "../connection.ts";
+import { isSite, publicLink } from "../connection.ts";
 import { language } from "../language.ts";
 import { useLoaded } from "../loaded.ts";
 import { homeOf, ledgerLinks } from "../navigation.ts";
 import { dismissFailure, useCurrency, watchOpening } from "../page_currency.ts";
+import { usePortal } from "../portal/client.ts";
 import { Header } from "./Header.tsx";
 import { LedgerLine } from "./LedgerLine.tsx";
 import { Outage } from "./Outage.tsx";
@@ -24,6 +25,14 @@ const Restart = lazy(() => import("./restart/Restart.tsx"), { isQuiet: true });
 const loadNotices = () => import("./not_current/NotCurrent.tsx");
 const NotCurrent = lazy(async () => ({ default: (await loadNotices()).NotCurrent }));
 const OldState = lazy(async () => ({ default: (await loadNotices()).OldState }));
+
+/** Such as the ICP filing number. */
+const OperatorLinks = () =>
+  usePortal()?.links?.map(({ text, url }) => (
+    <a key={url} href={url} target="_blank" rel="noreferrer">
+      {text}
+    </a>
+  ));
 
 export function App() {
   const address = useAddress();
@@ -94,6 +103,7 @@ export function App() {
             </a>
           ))}
           <a href={to("help")}>{words().help}</a>
+          {isSite && <OperatorLinks />}
         </nav>
         <LedgerLine status={status} />
         <div class="print-only">{publicLink(location.hash)}</div>

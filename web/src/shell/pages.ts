@@ -37,6 +37,7 @@ export const pages: Readonly<Record<string, Page>> = {
   licences: () => import("../pages/orders/Licences.tsx"),
   listing: () => import("../pages/listing/Listing.tsx"),
   listings: () => import("../pages/sell/Listings.tsx"),
+  losses: () => import("../pages/losses/Losses.tsx"),
   market: () => import("../pages/market/Market.tsx"),
   members: () => import("../pages/organisation/Members.tsx"),
   messages: () => import("../pages/messages/Messages.tsx"),

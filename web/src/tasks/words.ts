@@ -36,6 +36,7 @@ export const words = inBothLanguages(
     reviewKey: "Review key",
     grace: (until: string) =>
       `Because of an outage or emergency stop, response periods that were running last until at least ${until}. Validity periods are not extended.`,
+    lostRecords: (count: number) => `Answer the receipts for lost records (${count})`,
     lacksFiles: "Upload a product's files again, or delist it",
     lacksFilesWhy: "The exchange does not have these files, so nobody can buy the product.",
     openProduct: "Open product",
@@ -88,6 +89,7 @@ export const words = inBothLanguages(
     process: (count) => `办理所选 ${count} 项`,
     reviewKey: "核查密钥",
     grace: (until) => `因服务中断或紧急停用，当时尚未届满的办理期限至少顺延至${until}。各类有效期不顺延。`,
+    lostRecords: (count) => `答复丢失记录的回执（${count} 份）`,
     lacksFiles: "请重新上传产品文件，或将其下架",
     lacksFilesWhy: "数据交易机构没有这些文件，因此该产品无法购买。",
     openProduct: "打开产品",

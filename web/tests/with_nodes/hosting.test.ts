@@ -1,7 +1,7 @@
 // A seller without a server, its hosting exchange and a subscriber. Each test continues from the one before it.
 // CIRCULA_UPLOAD_MIB sets the size of the large file, and prints the memory that its upload takes.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { askText, openSession } from "circula";
 import type { Browser, Page, Route } from "playwright-core";
@@ -273,6 +273,32 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     const example = await buyer.locator("pre", { hasText: "Bearer eyJ" }).innerText();
     execFileSync("sh", ["-c", `${example} --config ""`], { cwd: market.directory });
     expect(readFileSync(join(market.directory, contract.slice(0, 9), "only.csv"), "utf8")).toBe("north,1\n");
+  });
+
+  test("the seller withdraws a file and deletes an unused upload, and the buyer is told", async () => {
+    await seller.getByText("撤回错误数据").click();
+    await seller.getByLabel("错误文件的路径").fill("large.bin");
+    await seller.getByLabel("错误文件的路径").press("Enter");
+    await shows(seller, "撤回以下修订版：1, 2？");
+    await inspect(seller, "withdrawal");
+    await press(seller, "撤回修订版");
+    await shows(seller, "已撤回的修订版：1, 2");
+    await showsAfterRefresh("提供方已撤回以下修订版：1, 2");
+
+    market.write("wrong.csv", "salaries\n");
+    await drop(seller, join(market.directory, "wrong.csv"));
+    await shows(seller, "发布后买方才能收到此数据");
+    await reloadApp(seller);
+    await press(seller, "删除未使用的上传文件");
+    await press(seller, "立即删除");
+    await seller.getByText("未被任何修订版使用的上传文件").waitFor({ state: "detached" });
+    const uploads = join(
+      market.directory,
+      "homes/exchange-a/connector/folders",
+      market.oid("provider"),
+      "uploads",
+    );
+    expect(readdirSync(uploads)).toEqual([]);
   });
 
   test("the product's page asks for a new mandate after a revocation", async () => {

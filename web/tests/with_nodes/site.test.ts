@@ -8,6 +8,7 @@ import benchmark from "./site/benchmark.ts";
 import { useDeployment } from "./site/deployment.ts";
 import journey from "./site/journey.ts";
 import members from "./site/members.ts";
+import oldBrowser from "./site/old_browser.ts";
 import released from "./site/released.ts";
 import shopping from "./site/shopping.ts";
 
@@ -19,6 +20,7 @@ describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout
   describe("seller's application", application);
   describe("shopping", shopping); // while the exchange has only one key of each kind
   describe("existing members", members);
+  describe("Chromium 102", oldBrowser);
   describe("release 0.5.0", released);
   if ("CIRCULA_BENCHMARK" in process.env) describe.each(["ed25519", "sm2"])("benchmark with %s", benchmark);
 });

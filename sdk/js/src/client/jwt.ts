@@ -8,13 +8,17 @@ import { LedgerError } from "../values/problem.ts";
 export const nowSeconds = () => Math.floor(Date.now() / 1000);
 
 /** The claims `iat` and `exp` of a token that is valid from now. */
-export function validity(lifetimeSeconds: number, maxSeconds: number): { iat: number; exp: number } {
+export function validity(
+  lifetimeSeconds: number,
+  maxSeconds: number,
+  earliestS = 0,
+): { iat: number; exp: number } {
   if (!Number.isInteger(lifetimeSeconds) || lifetimeSeconds < 1 || lifetimeSeconds > maxSeconds)
     throw new LedgerError(
       "E_USAGE",
       `the lifetime must be a whole number of seconds from 1 to ${maxSeconds}, not ${lifetimeSeconds}`,
     );
-  const iat = nowSeconds();
+  const iat = Math.max(nowSeconds(), earliestS);
   return { iat, exp: iat + lifetimeSeconds };
 }
 

@@ -9,6 +9,7 @@ export async function portalToken(
   url: string,
   key: SigningKey,
   lifetimeSeconds = maxSeconds,
+  earliestS = 0,
 ): Promise<string> {
   if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
     throw new LedgerError(
@@ -16,6 +17,6 @@ export async function portalToken(
       `expected a URL such as https://portal.example.org, found "${url}"`,
       "url",
     );
-  const claims = { aud: new URL(url).origin, ...validity(lifetimeSeconds, maxSeconds) };
+  const claims = { aud: new URL(url).origin, ...validity(lifetimeSeconds, maxSeconds, earliestS) };
   return signJwt("circula-portal+jwt", claims, key);
 }

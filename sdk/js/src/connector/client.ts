@@ -37,6 +37,8 @@ export interface DataFolder {
     readonly files: number;
     readonly size_bytes: string;
   }[];
+  /** Those that the provider has withdrawn. Delete your copies. */
+  readonly withdrawn?: readonly number[];
 }
 
 /** As reported by the connector, unverified. */
@@ -65,14 +67,19 @@ const isFile = (file: Partial<DataFile> | null) =>
 const isApi = ({ url, remaining_calls = "0" }: NonNullable<DataAccess["api"]>) =>
   matches(url, /^https?:\/\//) && URL.canParse(url) && matches(remaining_calls, decimal);
 
-const isRevision = (revision: Partial<DataFolder["revisions"][number]> | null) =>
+export const isRevision = (revision: Partial<DataFolder["revisions"][number]> | null) =>
   isCount(revision?.n) &&
   isCount(revision?.files) &&
   matches(revision?.time_s, decimal) &&
   matches(revision?.size_bytes, decimal);
 
-const isFolder = ({ first, newest, revisions }: DataFolder) =>
-  isCount(first) && isCount(newest) && Array.isArray(revisions) && revisions.every(isRevision);
+export const areCounts = (list: unknown): list is number[] => Array.isArray(list) && list.every(isCount);
+
+const isFolder = ({ first, newest, revisions, withdrawn = [] }: DataFolder) =>
+  areCounts([first, newest]) &&
+  areCounts(withdrawn) &&
+  Array.isArray(revisions) &&
+  revisions.every(isRevision);
 
 const isAccess = ({ files, api, folder }: DataAccess) =>
   Array.isArray(files) && files.every(isFile) && (!api || isApi(api)) && (!folder || isFolder(folder));
@@ -108,7 +115,7 @@ export async function downloadLink(
   return `${connectorOrigin(client.url)}/v1/links/${token}/${filePath(file)}`;
 }
 
-/** Revokes the subject's API keys and links, whichever key signed them: all so far, or those issued before a second. */
+/** Revokes the subject's API keys and links: all so far, or those issued before a second. A system key revokes only its own. */
 export async function revokeTokens(client: ConnectorClient, beforeSeconds?: number): Promise<void> {
   const latest = nowSeconds() + 1;
   const before = beforeSeconds ?? latest;

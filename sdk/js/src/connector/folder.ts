@@ -39,8 +39,8 @@ export async function fetchRevision(
   node: LedgerNode,
   policy: string,
   client: ConnectorClient,
-  { newest }: DataFolder,
-  n = newest,
+  { newest, revisions }: DataFolder,
+  n = revisions[0]?.n ?? newest,
 ): Promise<Revision> {
   const token = await signToken(client, "access", requestSeconds);
   const read = (path: string) => atConnector(client, token, (at) => askText(at, `/v1/folders/${path}`));

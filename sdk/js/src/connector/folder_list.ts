@@ -10,32 +10,52 @@ export interface ListedFile {
   readonly sha256: string;
 }
 
-const filesMax = 10_000;
+const filesMax = 200_000;
+const sumsBytesMax = 40 << 20;
 const pathBytesMax = 1000;
 const nameBytesMax = 200;
-const forbidden = /^\.|[. ]$|[\\:*?"<>|\p{Cc}\p{Cs}\p{Bidi_Control}\p{Zl}\p{Zp}]/u;
+const forbidden = /[. ]$|[\\:*?"<>|\p{Cc}\p{Cs}\p{Bidi_Control}\p{Zl}\p{Zp}]/u;
 const device = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
+/** Release 0.5.0 has published these devices, so only new revisions cannot have them. */
+const newDevice = /(^|\/)(conin\$|conout\$|(com|lpt)[¹²³])(\.|\/|$)/i;
+const reserved = /^\.(circula|sha256sums|revision|git)$/i;
+const litter =
+  /^\.(git.*|hg.*|svn|_.*|ds_store|spotlight-v100|fseventsd|trash.*|temporaryitems|nfs[0-9a-f]+|~.*|#.*|.*\.sw[op]|idea|vscode|cache|venv|dvc|ipynb_checkpoints|env(rc|\..*)?|ssh|gnupg|aws|azure|kube|docker|config|(net|npm|pypi)rc|pgpass|s3cfg|htpasswd|.*history)$/i;
+
+/** The names that `circula connector publish` skips: the files of tools, and credentials. */
+export const isLitter = (name: string) => reserved.test(name) || litter.test(name);
+
+export const hiddenPaths = (files: readonly ListedFile[]) =>
+  files.map(({ path }) => path).filter((path) => /(^|\/)\./.test(path));
 
 export const textDigest = (text: string) => toHex(sha256(bytesOf(text)));
 
 const isName = (name: string) =>
-  name !== "" && bytesOf(name).length <= nameBytesMax && !forbidden.test(name) && !device.test(name);
+  name !== "" &&
+  bytesOf(name).length <= nameBytesMax &&
+  !forbidden.test(name) &&
+  !device.test(name) &&
+  !reserved.test(name);
 
-const fold = (name: string) =>
-  name.normalize("NFKD").toLowerCase().replaceAll("ς", "σ").replaceAll("ß", "ss");
+const fold = (name: string) => name.normalize("NFD").toLowerCase().replaceAll("ς", "σ").replaceAll("ß", "ss");
 
 /** Throws E_LIMIT for the number of files, or E_FORMAT or E_DUPLICATE with the path as its `field`. */
-export function checkPaths(paths: readonly string[]): void {
+export function checkPaths(paths: readonly string[], { isNew = false } = {}): void {
   if (paths.length < 1 || paths.length > filesMax)
     throw new LedgerError("E_LIMIT", `a folder must have 1 to ${filesMax} files, not ${paths.length}`);
   // Files and directories, as a file system that ignores case identifies them.
   const entries = new Map<string, string>();
+  let sumsBytes = 0;
   for (const path of paths) {
     const names = path.split("/");
-    if (bytesOf(path).length > pathBytesMax || !names.every(isName))
+    const bytes = bytesOf(path).length;
+    sumsBytes += 67 + bytes;
+    if (sumsBytes > sumsBytesMax)
+      throw new LedgerError("E_LIMIT", "the list of files would exceed 40 MiB; shorten the paths");
+    if (bytes > pathBytesMax || !names.every(isName) || (isNew && newDevice.test(path)))
       throw new LedgerError(
         "E_FORMAT",
-        `invalid path; use at most ${pathBytesMax} bytes, and names of at most ${nameBytesMax} bytes that Windows allows and that do not start with a dot`,
+        `invalid path; use at most ${pathBytesMax} bytes, and names of at most ${nameBytesMax} bytes that Windows allows, other than .git`,
         path,
       );
     let prefix = "";

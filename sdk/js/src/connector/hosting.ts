@@ -5,7 +5,8 @@ import { toHex } from "../crypto/bytes.ts";
 import { publicKey, type SigningKey } from "../records/signer.ts";
 import { connectorOrigin } from "../values/connector_origin.ts";
 import { LedgerError } from "../values/problem.ts";
-import { formatSums } from "./folder_list.ts";
+import { areCounts, type DataFolder, isRevision } from "./client.ts";
+import { formatSums, hiddenPaths } from "./folder_list.ts";
 import type { FolderList } from "./local_folder.ts";
 import { atConnector, noConnector } from "./request.ts";
 import { isCount, publisherOf, readStatement, signStatement } from "./statement.ts";
@@ -24,8 +25,14 @@ export interface HostClient extends Pick<LedgerNode, "url" | "signal"> {
 export interface Hosting {
   readonly quotaBytes: number;
   readonly usedBytes: number;
-  readonly newest?: Readonly<Record<"n" | "timeS" | "files" | "bytes", number>>;
+  /** Among those, the uploads that no revision uses. */
+  readonly unusedBytes: number;
+  /** The newest 100 that are neither pruned nor withdrawn, newest first. */
+  readonly revisions: readonly HostedRevision[];
+  readonly newest?: HostedRevision;
 }
+
+type HostedRevision = Readonly<Record<"n" | "timeS" | "files" | "bytes", number>>;
 
 interface HostState {
   readonly quota_bytes: number;
@@ -33,6 +40,9 @@ interface HostState {
   readonly time_s: number | string;
   readonly version?: number;
   readonly statement?: string;
+  readonly unused_bytes?: number;
+  readonly revisions?: DataFolder["revisions"];
+  readonly withdrawn?: readonly number[];
 }
 
 const tokenSeconds = 3600;
@@ -70,12 +80,15 @@ export function hostRequests(client: HostClient) {
     const figures = {
       quotaBytes: Number(answer.quota_bytes),
       usedBytes: Number(answer.used_bytes),
+      unusedBytes: Number(answer.unused_bytes ?? 0),
       timeS: Number(answer.time_s),
       version: version ?? answer.version ?? 0,
     };
-    if (!Object.values(figures).every(isCount)) throw noConnector(url);
+    const { revisions = [], withdrawn = [] } = answer;
+    const areLists = areCounts(withdrawn) && Array.isArray(revisions) && revisions.every(isRevision);
+    if (!areLists || !Object.values(figures).every(isCount)) throw noConnector(url);
     const newest = answer.statement ? readStatement(String(answer.statement), chainId) : undefined;
-    return { ...figures, newest };
+    return { ...figures, newest, revisions, withdrawn };
   }
 
   return { send, state };
@@ -83,25 +96,55 @@ export function hostRequests(client: HostClient) {
 
 /** The seller's use of its quota, and the product's newest revision. */
 export async function fetchHosting(client: HostClient): Promise<Hosting> {
-  const { quotaBytes, usedBytes, newest } = await hostRequests(client).state();
-  if (!newest) return { quotaBytes, usedBytes };
-  const { n, iat: timeS, files, bytes } = newest;
-  return { quotaBytes, usedBytes, newest: { n, timeS, files, bytes } };
+  const { quotaBytes, usedBytes, unusedBytes, ...state } = await hostRequests(client).state();
+  const revisions = state.revisions.map(({ n, time_s, files, size_bytes }) => ({
+    n,
+    timeS: Number(time_s),
+    files,
+    bytes: Number(size_bytes),
+  }));
+  // A host of release 0.5.0 sends only the statement.
+  const signed = state.newest && !state.withdrawn.includes(state.newest.n) ? state.newest : undefined;
+  const newest = signed
+    ? { n: signed.n, timeS: signed.iat, files: signed.files, bytes: signed.bytes }
+    : revisions[0];
+  return { quotaBytes, usedBytes, unusedBytes, revisions, ...(newest && { newest }) };
+}
+
+/** Deletes one revision, or all that have a path, and returns their numbers. With `dryRun`, it only finds them. */
+export async function withdrawRevisions(
+  client: HostClient,
+  which: { revision: number } | { path: string },
+  { dryRun = false } = {},
+): Promise<number[]> {
+  const query = `dry_run=${Number(dryRun)}${client.version ? `&version=${client.version}` : ""}`;
+  const { revisions } = await hostRequests(client).send<{ revisions: unknown }>(`/v1/withdrawals?${query}`, {
+    method: "POST",
+    body: which,
+  });
+  if (areCounts(revisions)) return revisions;
+  throw noConnector(client.url);
+}
+
+/** Deletes all of the seller's uploads that no revision uses. */
+export async function deleteUploads(client: HostClient): Promise<void> {
+  await hostRequests(client).send("/v1/uploads", { method: "DELETE" });
 }
 
 /**
  * Signs the next revision of a product, whose files are uploaded. Unchanged data creates none. Losing over half of the
- * files or bytes is refused without `allowShrink`, which is then the error's `field`.
+ * files or bytes is refused without `allowShrink`, and repeating a withdrawn revision without `allowWithdrawn`. The option
+ * is then the error's `field`.
  */
 export async function publishRevision(
   node: LedgerNode,
   policy: string,
   client: HostClient,
   { files, bytes, digest }: FolderList,
-  { allowShrink = false } = {},
+  { allowShrink = false, allowWithdrawn = false } = {},
 ): Promise<{ n: number; isNew: boolean }> {
   const { send, state } = hostRequests(client);
-  const { newest, version, timeS } = await state();
+  const { newest, version, timeS, withdrawn } = await state();
   if (newest) {
     // The new statement commits to the previous one, so a host must not be able to supply its own.
     const own = toHex(publicKey(client.key));
@@ -112,8 +155,15 @@ export async function publishRevision(
         "E_PROOF",
         `your organisation did not sign the host's revision ${newest.n} for this product version; tell the exchange`,
       );
-    if (newest.sums === digest) return { n: newest.n, isNew: false };
-    if (!allowShrink && (files.length * 2 < newest.files || bytes * 2 < newest.bytes))
+    const isWithdrawn = withdrawn.includes(newest.n);
+    if (newest.sums === digest && !isWithdrawn) return { n: newest.n, isNew: false };
+    if (newest.sums === digest && !allowWithdrawn)
+      throw new LedgerError(
+        "E_STATE",
+        `revision ${newest.n} had the same files, and was withdrawn; correct the folder, or set this option`,
+        "allowWithdrawn",
+      );
+    if (!allowShrink && !isWithdrawn && (files.length * 2 < newest.files || bytes * 2 < newest.bytes))
       throw new LedgerError(
         "E_LIMIT",
         `the folder has lost over half of the ${newest.files} files or ${newest.bytes} bytes of revision ${newest.n}; check the export, or set this option`,
@@ -131,6 +181,7 @@ export async function publishRevision(
     bytes,
     iat: Math.max(timeS, newest?.iat ?? 0),
     publisher: newest?.publisher,
+    hidden: hiddenPaths(files).length || undefined,
   };
   const body = { statement: await signStatement(claims, client.key), sums: formatSums(files) };
   const { revision } = await send<{ revision: number }>("/v1/revisions", { method: "POST", body });

@@ -31,7 +31,7 @@ export async function hashFolder(
   files: ReadonlyMap<string, Blob>,
   { signal, onProgress }: { signal?: AbortSignal; onProgress?: (bytes: number) => void } = {},
 ): Promise<LocalFolder> {
-  checkPaths([...files.keys()]);
+  checkPaths([...files.keys()], { isNew: true });
   const listed: ListedFile[] = [];
   const contents = new Map<string, Blob>();
   let bytes = 0;

@@ -23,6 +23,7 @@ interface Claims {
   readonly bytes: number;
   readonly iat: number;
   readonly publisher?: string | undefined;
+  readonly hidden?: number | undefined;
 }
 
 export interface Statement extends Claims {

@@ -4,6 +4,7 @@ export { chainIdIn } from "../client/chain_memory.ts";
 export { readCurrentProof } from "../client/current_proof.ts";
 export { type ProofPosition, positionOf } from "../client/proof_position.ts";
 export { answersPath, isKeyOf } from "../client/requested.ts";
+export { hiddenPaths, isLitter } from "../connector/folder_list.ts";
 export { tokenLifetimes } from "../connector/token.ts";
 export { hasEndedBy } from "../content/dated.ts";
 export { Names } from "../content/names.ts";

@@ -26,17 +26,19 @@ const focus = (input: HTMLInputElement | null) => input?.focus();
 /** Uses a code, because a link in a mail would open another browser. */
 export function ConfirmMail({ expired, device: own, onConfirmed }: Props) {
   const say = words();
-  const kept = keptState<{ typed: string; sent: number }>("mail");
+  const kept = keptState<{ typed: string; sent: number; isLimited: boolean }>("mail");
   const [device] = useState(own ?? newSecret);
   const [typed, setTyped] = useState(expired ?? kept.typed ?? "");
   const [code, setCode] = useState("");
   const [sent, setSent] = useState(kept.sent ?? 0);
-  useKeeping("mail", { typed, sent });
+  const [isLimited, setLimited] = useState(kept.isLimited ?? false);
+  useKeeping("mail", { typed, sent, isLimited });
   const { attempt, isBusy, errorAt, problem } = useAttempt();
   const mail = halfWidth(typed).toLowerCase();
   const send = async () => {
     if (!isMailAddress(mail)) throw new InputError("address", say.badMail);
-    await askSite("code", { mail, language: language() });
+    const answer = await askSite<{ limited: boolean } | undefined>("code", { mail, language: language() });
+    setLimited(answer?.limited ?? false);
     setSent(sent + 1);
   };
   const confirm = async () => {
@@ -61,7 +63,11 @@ export function ConfirmMail({ expired, device: own, onConfirmed }: Props) {
         <TextInput type="email" autocomplete="email" maxLength={254} value={typed} onText={change} />
       </Field>
       {sent > 0 && (
-        <Field label={say.mailedCode} hint={sent > 1 ? say.codeResent : say.codeSent} error={errorAt("code")}>
+        <Field
+          label={say.mailedCode}
+          hint={isLimited ? say.codesLimited : sent > 1 ? say.codeResent : say.codeSent}
+          error={errorAt("code")}
+        >
           <input
             type="text"
             inputMode="numeric"

@@ -1,7 +1,7 @@
 // Signs in to a site account, and opens its keys. It loads on demand, because it needs the signature libraries.
 
-import { publicKey, request, toHex } from "circula";
-import { ApiProblem, answerTimeoutMs, ask, hasCode } from "../../api.ts";
+import { closeSession, publicKey, request, toHex } from "circula";
+import { ApiProblem, answerTimeoutMs, ask, hasCode, thisNode } from "../../api.ts";
 import type { Status } from "../../api_types.ts";
 import { deviceName } from "../../browser.ts";
 import { subjectsWithIds } from "../../ledger/queries.ts";
@@ -15,10 +15,10 @@ import {
   type Tokens,
 } from "../../session.ts";
 import { InputError } from "../input.ts";
-import { lockKeys, type NewKey } from "../keys.ts";
+import { lockKeys, type NewKey, unlockedKeys } from "../keys.ts";
 import { type KeyState, keyStatus } from "../registered.ts";
 import { openTokens, signInWith, unlockRegistered } from "../unlock.ts";
-import { account, deviceItem, deviceSecret, setAccount } from "./device.ts";
+import { account, confirmed, deviceItem, deviceSecret, setAccount } from "./device.ts";
 import { recoverySeed } from "./recovery_code.ts";
 import {
   type Credential,
@@ -85,8 +85,21 @@ export async function readDevice() {
   const device = ownDevice();
   if (!device) throw new ApiProblem({ code: "E_SESSION", status: 401, title: "Sign-in required" });
   const { device_keys, ...session } = await askSite<SiteSession>("session", { device: device.token });
+  Object.assign(confirmed, { portalS: session.time_s, ownMs: Date.now() });
   const keys = await unseal(device_keys, device);
   return { session, keys, system: keys.find(({ usage }) => usage === "system")?.seed };
+}
+
+const watchMs = 15_000;
+const unconfirmedMs = 45_000;
+let watcher: ReturnType<typeof setInterval> | undefined;
+
+/** Locks the keys of a removed device, and of one that is kept from asking. */
+function watchDevice(): void {
+  if (unlockedKeys().length === 0 || !deviceSecret()) return;
+  const lockIfOverdue = () => Date.now() - confirmed.ownMs > unconfirmedMs && lockKeys();
+  readDevice().catch(lockIfOverdue);
+  setTimeout(lockIfOverdue, watchMs / 2);
 }
 
 async function deviceTokens(): Promise<Tokens | undefined> {
@@ -106,6 +119,8 @@ export async function resume(): Promise<void> {
   const active = session.keys.filter(({ public_key }) => valid.some(({ id }) => id === public_key));
   const isReady = registered.length === ids.length && !keys.some(({ usage }) => usage === "officer");
   const signsIn = isReady && system && active.some(({ usage }) => usage === "system");
+  clearInterval(watcher);
+  watcher = setInterval(watchDevice, watchMs);
   renewSessionByDevice(signsIn ? deviceTokens : undefined);
   if (signsIn && !sessionToken()) startSession(await openTokens(system, status));
   setAccount({ ...session, active, isReady, isClerk: !session.keys.some(({ usage }) => usage === "system") });
@@ -120,6 +135,7 @@ function endSession(): void {
 function forgetDevice(): void {
   localStorage.removeItem(deviceItem);
   setAccount(undefined);
+  if (sessionToken()) closeSession(thisNode(AbortSignal.timeout(answerTimeoutMs))).catch(() => undefined);
   endSession();
 }
 

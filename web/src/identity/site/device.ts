@@ -16,6 +16,8 @@ export const deviceItem = "circula-device";
 const { notify, useChanges } = changeNotifier();
 
 let current: Account | undefined;
+/** The portal's time when it last confirmed this device. It refuses older tokens after any device's removal. */
+export const confirmed = { portalS: 0, ownMs: 0 };
 
 /** In hex. */
 export const deviceSecret = () => localStorage.getItem(deviceItem) ?? undefined;

@@ -31,6 +31,8 @@ export const words = inBothLanguages(
     mailedCode: "Mailed code",
     codeSent: "We have sent a code to this address. It is valid for 10 minutes.",
     codeResent: "Requested again. If no mail arrives, check the address and your spam folder.",
+    codesLimited:
+      "Too many codes have been requested today, so only approved accounts get one. If you have such an account, use the code in the newest mail. Otherwise try again tomorrow, or contact the exchange.",
     noCode: "Enter the digits from the mail.",
     wrongCode:
       "This code is wrong or has expired. Check the newest mail, or select “Resend code”. After 5 wrong codes, wait 10 minutes first.",
@@ -114,6 +116,8 @@ export const words = inBothLanguages(
     mailedCode: "验证码",
     codeSent: "验证码已发至此邮箱，10 分钟内有效。",
     codeResent: "已再次请求发送。如未收到，请核对地址并查看垃圾邮件。",
+    codesLimited:
+      "今日验证码请求过多，仅向已获批准的账号发送。如您已有账号，请使用最新一封邮件中的验证码；否则请明天再试，或联系数据交易机构。",
     noCode: "请输入邮件中的数字。",
     wrongCode:
       "验证码错误或已过期。请核对最新的邮件，或点击“重新发送”。输错 5 次后，须等待 10 分钟再重新发送。",

@@ -1,6 +1,8 @@
+import { to } from "../../address.ts";
 import { count } from "../../amount.ts";
 import type { Status } from "../../api_types.ts";
 import { Banner } from "../../components/Banner.tsx";
+import { Button } from "../../components/Button.tsx";
 import { moment } from "../../time.ts";
 import { words } from "./words.ts";
 
@@ -9,7 +11,11 @@ export default function Restart({ restart }: { restart: NonNullable<Status["rest
   const say = words();
   return (
     <aside class="outage" aria-label={say.label}>
-      <Banner tone="warning" title={say.title(moment(restart.time_ms))}>
+      <Banner
+        tone="warning"
+        title={say.title(moment(restart.time_ms))}
+        actions={<Button href={to("losses")}>{say.handIn}</Button>}
+      >
         <p>{say.loss(count(restart.last_height), moment(restart.last_time_ms))}</p>
         {restart.holds_payouts && <p>{say.payoutsWait}</p>}
       </Banner>

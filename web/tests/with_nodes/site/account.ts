@@ -65,6 +65,11 @@ export default function tests(): void {
     delivery = await joinAndBuy(phone, customer);
   }, 3 * slowMachineMs);
 
+  test("the foot links to the site's filing", async () => {
+    const link = phone.getByRole("contentinfo").getByRole("link", { name: "沪ICP备1号" });
+    expect(await link.getAttribute("href")).toBe("https://beian.miit.gov.cn");
+  });
+
   test("a payout asks for the password although the keys are unlocked", async () => {
     await visit(phone, "#/payouts");
     await phone.locator("main .primary").click();
@@ -148,13 +153,14 @@ export default function tests(): void {
     expect(await downloadData(phone)).toBe(site.data);
   });
 
-  test("a removed device is signed out", async () => {
+  test("a removed device's open tab is signed out, although its keys are unlocked", async () => {
     laptop = await startDevice("laptop");
     await signInLaptop();
     await inspect(laptop, "settings");
     await openSetting(phone, "移除");
     await enterPassword(phone, customer.password);
     await shows(phone, "设备已移除");
+    await laptop.locator(".visitor").getByRole("banner").waitFor({ timeout: 60_000 });
     await expectLaptopSignedOut();
   });
 

@@ -10,6 +10,7 @@ import { type Effort, measureEffort, measureFromNow } from "../effort.ts";
 import { submitKeys } from "../people.ts";
 import { textFile } from "../selling.ts";
 import { signFromInbox } from "../signing.ts";
+import { openDocument } from "../talking.ts";
 import { attach, openPage, openTask, review } from "../tasks.ts";
 import { act, mailed, site } from "./deployment.ts";
 import { inspect, startApp, startDevice, useDevices } from "./devices.ts";
@@ -162,6 +163,7 @@ export default function tests(): void {
     await field(buyer, "发票类型").selectOption("special");
     await field(buyer, "开户行").fill("港城银行 <支行>");
     await press(buyer, "保存");
+    await enterPassword(buyer, customer.password);
     await shows(buyer, "开票信息已保存");
     await inspect(buyer, "invoice-details");
     for (const _ of contracts) {
@@ -237,6 +239,26 @@ export default function tests(): void {
       [site.connector, [...keys.values()]] as const,
     );
     expect(statuses).toEqual([200, 401]);
+  });
+
+  test("a buyer rejects a purchase with a sentence, which both sides can read", async () => {
+    await act("deposit", customer.oid, "100.00");
+    await openPage(buyer, "#/catalogue");
+    for (const name of [product, /^购买$/]) await follow(buyer, name);
+    await field(buyer, "用途").selectOption("research");
+    await payAndDownload();
+    await openTask(buyer, "accept");
+    await buyer.getByRole("radio", { name: "拒收" }).check();
+    await buyer.getByRole("textbox", { name: "问题说明" }).fill("缺少 <B7> 泊位");
+    await inspect(buyer, "rejection");
+    await review(buyer);
+    await sign(buyer);
+    for (const page of [seller, buyer]) {
+      await openPage(page, `#/deal/${contracts.at(-1)}`);
+      expect(await openDocument(page, "问题说明.txt")).toBe("缺少 <B7> 泊位\n");
+      await page.getByRole("button", { name: "销售条款.txt" }).waitFor();
+    }
+    await openPage(buyer, "#/purchases");
   });
 
   test("a freeze's review names the buyer, who is told", async () => {

@@ -8,6 +8,7 @@ import { textOf } from "../../../forms/values.ts";
 import { asHostFault } from "../../../hosting/HostProblem.tsx";
 import { type Host, publish } from "../../../hosting/host.ts";
 import { Upload, type Uploaded, UploadedFacts } from "../../../hosting/Upload.tsx";
+import { DeleteUploads } from "../../../hosting/Withdraw.tsx";
 import { words } from "../../../hosting/words.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { readCount } from "../../../numbers.ts";
@@ -36,7 +37,7 @@ export function useHosting(
     setFile([...(files?.values() ?? [])].find(isTable));
   };
   const [isUploading, setUploading] = useState(false);
-  // An upload cannot be taken back.
+  // The exchange can read an upload at once.
   const [isDeclared, setDeclared] = useState(saved !== undefined);
   const isAllowed =
     allowsHosting(edits.data, "description") && allowsHosting(edits.product, "register.description");
@@ -57,7 +58,11 @@ export function useHosting(
       ) : (
         <Banner tone={value ? "warning" : "info"}>
           <p>{say.notHosted}</p>
-          {value && <p>{say.alreadyUploaded}</p>}
+          {value && (
+            <DeleteUploads {...{ host, seller }} onDeleted={() => change(undefined)}>
+              {say.alreadyUploaded}
+            </DeleteUploads>
+          )}
         </Banner>
       )}
     </Section>

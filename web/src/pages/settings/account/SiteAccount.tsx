@@ -83,7 +83,9 @@ export default function SiteAccount() {
       />
       {!account.isClerk && (
         <Section title={say.lostDevice}>
-          <p>{say.lostDeviceWhy}</p>
+          {Object.values(say.lostDeviceWhy).map((text) => (
+            <p key={text}>{text}</p>
+          ))}
           <div class="actions">{button("systemKey")}</div>
         </Section>
       )}
