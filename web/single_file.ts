@@ -17,7 +17,7 @@ export function singleFileConfig(input: string, allowed: readonly string[] = [])
     build: {
       outDir: "../build/web",
       emptyOutDir: false,
-      target: "es2022",
+      target: ["chrome102", "safari16"],
       modulePreload: false,
       license: { fileName: licenceFile },
       reportCompressedSize: false,

@@ -21,7 +21,7 @@ export default defineConfig({
   build: {
     outDir: "../build/web/pages",
     emptyOutDir: true,
-    target: "es2022",
+    target: ["chrome102", "safari16"],
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     license: { fileName: "licences.md" },

@@ -1,7 +1,5 @@
 // Differences between customers' browsers.
 
-import { orUndefined } from "./or_undefined.ts";
-
 const firstIn = (names: Readonly<Record<string, RegExp>>) =>
   Object.entries(names).find(([, pattern]) => pattern.test(navigator.userAgent))?.[0];
 
@@ -17,16 +15,3 @@ export const deviceName = () =>
   ]
     .filter(Boolean)
     .join(" · ");
-
-/** Adds the two functions that need iOS 17.4 or Chromium 120. */
-export function supportOlderBrowsers(): void {
-  AbortSignal.any ??= (signals) => {
-    const any = new AbortController();
-    for (const signal of signals) {
-      if (signal.aborted) any.abort(signal.reason);
-      signal.addEventListener("abort", () => any.abort(signal.reason), { signal: any.signal });
-    }
-    return any.signal;
-  };
-  URL.canParse ??= (url, base) => orUndefined(() => new URL(url, base)) !== undefined;
-}

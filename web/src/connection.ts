@@ -3,10 +3,17 @@
 import { chainIdIn } from "circula/internal";
 import type { Status } from "./api_types.ts";
 import { changeNotifier } from "./changes.ts";
-import { addSeals, isSealed, removeSeals } from "./connection_seals.ts";
+import type * as Seals from "./connection_seals.ts";
 
 /** True in circula.html, false in the pages that a node or portal serves. */
 export const isSigningApp = import.meta.env.MODE === "app";
+
+let seals: typeof Seals | undefined;
+
+/** Only the signing app needs them, so other pages do not load their hash function at first. */
+export function sealConnectionWith(given: typeof Seals): void {
+  seals = given;
+}
 
 export interface Connection {
   /** An origin, such as "https://ledger.example.org". */
@@ -66,7 +73,7 @@ export const publicLink = (address: string) => `${isSigningApp ? nodeUrl() : loc
 /** Takes effect when this tab reloads. */
 export function saveConnection(next: Connection): void {
   const entered = JSON.stringify(next);
-  if (entered !== stored) removeSeals();
+  if (entered !== stored) seals?.removeSeals();
   localStorage.setItem(connectionItem, entered);
   history.replaceState({ enteredConnection: entered }, "");
 }
@@ -77,8 +84,8 @@ export const authenticConnection = () => (isAuthentic ? pinned : undefined);
 /** Returns whether the settings are authentic, given these private keys. If so, each of them seals the settings. */
 export function authenticateConnection(seeds: readonly Uint8Array[]): boolean {
   if (!isSigningApp) return true;
-  isAuthentic ||= isSealed(stored, seeds);
-  if (isAuthentic && localStorage.getItem(connectionItem) === stored) addSeals(stored, seeds);
+  isAuthentic ||= seals?.isSealed(stored, seeds) ?? false;
+  if (isAuthentic && localStorage.getItem(connectionItem) === stored) seals?.addSeals(stored, seeds);
   return isAuthentic;
 }
 
@@ -109,7 +116,7 @@ function changePinned(change: Partial<Connection>): void {
   if (!isSigningApp || !isAuthentic || localStorage.getItem(connectionItem) !== stored) return;
   saveConnection(pinned);
   stored = JSON.stringify(pinned);
-  addSeals(stored);
+  seals?.addSeals(stored);
 }
 
 /** The portal supplies this code too, so proving its policy from the genesis would add nothing. */

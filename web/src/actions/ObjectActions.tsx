@@ -46,7 +46,7 @@ function MoreActions(props: Offer) {
       <button type="button" class="button" popovertarget={list} onClick={() => setWanted(true)}>
         {say.moreActions}
       </button>
-      <div id={list} popover="auto" class="card stack">
+      <div id={list} popover="auto" hidden={!isWanted} class="card stack">
         <h2>{say.moreActions}</h2>
         {isWanted && (
           <Answer of={further} isPart>

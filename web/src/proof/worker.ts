@@ -1,5 +1,6 @@
 // Does what takes long beside the page, which goes on meanwhile.
 
+import "../polyfills.ts";
 import { makeDocument } from "circula";
 import { makeExtract } from "circula/internal";
 import { type Checked, checkEntry, checkEntryProofs, checkFile, renewedPolicy } from "./checked.ts";

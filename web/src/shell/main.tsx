@@ -1,5 +1,4 @@
 import { render } from "preact";
-import { supportOlderBrowsers } from "../browser.ts";
 import { isSite } from "../connection.ts";
 import { acceptSignInLinks } from "../identity/sign_in_link.ts";
 import { Resumed } from "../identity/site/Resumed.tsx";
@@ -8,21 +7,26 @@ import { App } from "./App.tsx";
 import { ErrorBoundary } from "./ErrorBoundary.tsx";
 import "../style.css";
 
-supportOlderBrowsers();
-acceptSignInLinks();
-followOtherTabs();
+function start(): void {
+  acceptSignInLinks();
+  followOtherTabs();
 
-const place = document.getElementById("pages");
-if (place)
-  render(
-    <ErrorBoundary>
-      {isSite ? (
-        <Resumed>
+  const place = document.getElementById("pages");
+  if (place)
+    render(
+      <ErrorBoundary>
+        {isSite ? (
+          <Resumed>
+            <App />
+          </Resumed>
+        ) : (
           <App />
-        </Resumed>
-      ) : (
-        <App />
-      )}
-    </ErrorBoundary>,
-    place,
-  );
+        )}
+      </ErrorBoundary>,
+      place,
+    );
+}
+
+// These are the newest of the functions that the pages use.
+if ("canParse" in URL && "any" in AbortSignal) start();
+else void import("../polyfills.ts").then(start);
