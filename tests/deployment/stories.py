@@ -1,12 +1,16 @@
 """Opens an exchange as the manual describes, destroys its machines and brings it back. See README.md."""
+import contextlib
 import json
 import os
 import signal
 import subprocess
 import sys
 import threading
+import time
+from collections.abc import Iterator
 from pathlib import Path
 from socketserver import ThreadingUnixStreamServer
+from typing import Any
 
 from actions import Handler
 from clock import wait_until
@@ -16,8 +20,10 @@ from network import ask, json_of
 from operator_steps import Operator, blocks_under
 from portal_market import Key, new_oid
 from processes import Process
+from trade import SITE, Trade
 
-SITE, ACCESS = f"https://www.{DOMAIN}", f"https://data.{DOMAIN}/v1/access"
+ACCESS = f"https://data.{DOMAIN}/v1/access"
+LOSS_SECONDS_MAX = 300
 UNITS = "circula circula-portal circula-connector"
 
 
@@ -119,7 +125,7 @@ def is_monitored(operator: Operator) -> None:
 
 def check_finds_faults(operator: Operator) -> None:
     world, host = operator.world, operator.world.machines["b"]
-    host.run("systemctl stop circula-backup.timer && echo 1 >/var/www/circula/node.backup")
+    host.run("systemctl stop circula-backup.timer circula-backup.service && echo 1 >/var/www/circula/node.backup")
     world.set_names(NAMES | {"node3": "a"})
     world.mail.stop()
     failed = operator.failed_checks()
@@ -151,27 +157,61 @@ def register(operator: Operator, title: str) -> str:
     return operator.json(f"submit asset --title {title} --content {title}.txt --yes")["receipt"]
 
 
-def loses_a_host(operator: Operator, api_key: str) -> None:
-    world, earlier = operator.world, upload(operator, "earlier")
-    world.machines["a"].run("systemctl stop circula-backup.timer")
-    back_up(world, "a")
-    later = upload(operator, "later")
-    register(operator, "after-the-backup")
-    in_browser(operator, "revoke")
-    assert ask(ACCESS, api_key).status == 401
-    closures = "circula-backup restic connector dump --tag closures latest closures.log"
-    wait_until("the revocation has left the host", lambda: "closed" in world.machines["a"].run(closures, None))
+def stop_backups(world: World, hosts: str) -> None:
+    for host in hosts:
+        world.machines[host].run("systemctl stop circula-backup.timer circula-backup.service")
+
+
+@contextlib.contextmanager
+def between_backups(world: World, host: str, service: str) -> Iterator[None]:
+    """Begins after one of the timer's backups, and ends shortly before the next, when the most can be lost."""
+
+    def began() -> int:
+        return int(world.machines[host].run(f"cat /var/www/circula/{service}.backup"))
+
+    earlier = began()
+    time.sleep(max(0, earlier + 60 - time.time()))
+    wait_until("the next backup has ended", lambda: began() != earlier)
+    last = began()
+    yield
+    time.sleep(max(0, last + 110 - time.time()))
+
+
+def loses_a_node(operator: Operator, trade: Trade) -> None:
+    began = time.time()
+    operator.world.machines["c"].destroy()
+    [step] = operator.json("deploy replace exchange.toml c")["steps"]
+    operator.run(f"circula {' '.join(step['command'])} --yes")
+    operator.install("c")
+    assert operator.failed_checks() == set()
+    gaps = trade.longest_gaps(began)
+    assert max(gaps.values()) <= 15 and trade.lost_records() == [], gaps
+    passed(f"a node's host is replaced during trade; longest gaps in seconds: {gaps}")
+
+
+def loses_a_host(operator: Operator, trade: Trade, api_key: str) -> None:
+    world = operator.world
+    with between_backups(world, "a", "portal"):
+        in_browser(operator, "revoke")
+        assert ask(ACCESS, api_key).status == 401
+        erased = upload(operator, "erased")
+        erase = f"circula portal erase --document {erased[-64:]} --home /var/lib/circula-portal --yes"
+        world.machines["a"].run(f"runuser -u circula-portal -- {erase}")
+        for service in "connector", "portal":
+            closures = f"circula-backup restic {service} dump --tag closures latest closures.log"
+            wait_until("the closure has left the host", lambda: '"closed"' in world.machines["a"].run(closures, None))
+    began = time.time()
     world.machines["a"].destroy()
     assert "has run before" in operator.install("a", expected=1)
     count = operator.follow(blocks_under("runbook.md", "Loss of a host")[0])
     assert count <= 5 and "hosts/b" not in operator.printed[0], "restarting a second voter would end the quorum"
-    assert has_document(operator, earlier) and not has_document(operator, later)
+    gaps, loss = trade.longest_gaps(began), trade.lost_seconds_of_documents(began)
+    assert loss <= LOSS_SECONDS_MAX and gaps["ledger"] <= 15 and trade.lost_records() == [], (loss, gaps)
     assert ask(ACCESS, api_key).status == 401
-    wait_until(
-        "the ledger has lost nothing", lambda: "after-the-backup" in operator.run("circula find after-the-backup", None)
-    )
+    assert trade.portal("/v1/documents", ".circula", b"erased", Circula_File_Name="again").status == 409
+    assert trade.oid in trade.portal("/v1/members-without-account", ".circula").body.decode()
     in_browser(operator, "returns")
-    passed(f"a destroyed host returns with {count} commands")
+    passed(f"the site's host returns with {count} commands; it loses {loss} s; longest gaps in seconds: {gaps}")
 
 
 def moves_the_portal(operator: Operator) -> None:
@@ -185,18 +225,50 @@ def moves_the_portal(operator: Operator) -> None:
     passed("the portal moves to another host, and loses nothing")
 
 
-def loses_every_host(operator: Operator) -> None:
-    for host in "abc":
-        operator.world.machines[host].run("systemctl stop circula-backup.timer")
-    back_up(operator.world, "abc")
-    register(operator, "only-on-b")
+def reconciles(operator: Operator, trade: Trade, lost: list[tuple[float, str, Any]]) -> None:
+    """As under "After a restart"."""
+    operator.run("circula policy renew --recovery deployment/recovery-*.json --home customer")
+    kept = trade.acknowledged[0][2]
+    trade.acknowledged = [one for one in trade.acknowledged if one not in lost]
+    withdrawals = [(reference, result) for _, reference, result in lost if reference.startswith("W-")]
+    assert withdrawals and trade.hand_in(kept).status == 409
+    assert {trade.hand_in(result).status for _, result in withdrawals} == {201}
+    claims = json_of(trade.portal("/v1/lost-records", ".circula"))["records"]
+    assert {one["record"] for one in claims} == {result["record"] for _, result in withdrawals}
+    assert trade.portal(f"/v1/lost-records/{claims[0]['record']}", ".circula", {"answer": "Paid"}).status == 204
+    assert json_of(trade.portal("/v1/lost-records"))["records"][-1]["answer"] == "Paid"
     wait_until(
-        "b has the record",
-        lambda: "only-on-b" in operator.run(f"circula find only-on-b --url https://node2.{DOMAIN}", None),
+        "the site's customers are told",
+        lambda: any("账本" in mail.text and "重启" in mail.text for mail in operator.world.mail.mails),
     )
-    back_up(operator.world, "b")
+
+    for reference in trade.arrived:
+        assert trade.credit(reference)["code"] in ("E_OK", "E_BANK_REF")
+    for reference, _ in withdrawals:
+        assert trade.order_payout(reference)["code"] == "E_OK"
+    assert trade.payouts_due() == [], "the bank would pay again"
+    for one in operator.json("tasks")["subjects"]:
+        if trade.orders.get(one["id"]) in trade.paid:
+            assert trade.record_paid(one["id"])
+    operator.edit(
+        ("[backup]", f"[node]\nreconciled_restart = {operator.json('status')['restart']['height']}\n[backup]")
+    )
+    operator.run("circula deploy write exchange.toml")
     for host in "abc":
-        operator.world.machines[host].destroy()
+        operator.install(host)
+
+
+def loses_every_host(operator: Operator, trade: Trade) -> None:
+    world = operator.world
+    stop_backups(world, "ac")
+    trade.start()
+    with between_backups(world, "b", "node"):
+        trade.await_service(time.time())
+    stop_backups(world, "b")  # the customer's last round must not reach another
+    trade.stop()
+    began = time.time()
+    for host in "abc":
+        world.machines[host].destroy()
     operator.follow(blocks_under("runbook.md", "Loss of a host")[1][:1])
     assert "host b " in operator.printed[0]
     operator.run("circula deploy replace exchange.toml a b c --backup chain --yes")
@@ -207,8 +279,15 @@ def loses_every_host(operator: Operator) -> None:
         wait_until("ledger time has passed the last change", lambda: "E_CONFLICT" not in operator.run(command, None))
         wait_until("the change takes effect", lambda: not operator.json("voter list")["next"])
     assert operator.failed_checks() == set() and operator.json("status")["voters_up"] == 3
+    downtime, lost = round(time.time() - began), trade.lost_records()
+    loss = round(began - lost[0][0])
+    assert loss <= LOSS_SECONDS_MAX, loss
+    reconciles(operator, trade, lost)
+    trade.start()
+    trade.stop()
+    trade.check_books()
     in_browser(operator, "returns")
-    passed("three destroyed hosts return from their backups")
+    passed(f"three destroyed hosts return in {downtime} s; they lose {loss} s, and nothing is paid twice")
 
 
 def three_hosts(world: World) -> None:
@@ -234,9 +313,14 @@ def three_hosts(world: World) -> None:
     )
     passed("a feed is added later")
     check_finds_faults(operator)
-    loses_a_host(operator, customer["key"])
+    trade = Trade(operator)
+    trade.start()
+    loses_a_host(operator, trade, customer["key"])
+    loses_a_node(operator, trade)
+    trade.stop()
+    trade.check_books()
     moves_the_portal(operator)
-    loses_every_host(operator)
+    loses_every_host(operator, trade)
 
 
 def verifiers_notice_the_restart(operator: Operator) -> None:
@@ -271,7 +355,7 @@ def one_host(world: World) -> None:
     operator.run("circula deploy write exchange.toml")
     assert "not ready" not in operator.install("a") and operator.json("status")["filing_number"] == "No. 1"
     kept, document = register(operator, "before-the-backup"), upload(operator, "kept")
-    world.machines["a"].run("systemctl stop circula-backup.timer")
+    stop_backups(world, "a")
     back_up(world, "a")
     lost = register(operator, "after-the-backup")
     world.machines["a"].destroy()
