@@ -11,6 +11,7 @@
 #include "crypto/try.h"
 #include "node/runtime/clock.h"
 #include "services/common/jwt.h"
+#include "services/folders/bulk_sync.h"
 
 namespace circula::cli::folders {
 namespace {
@@ -115,15 +116,13 @@ Result<void> Contents::adopt(const std::string& staging, const std::set<crypto::
   const auto staged = [&](const crypto::Digest& sha256) {
     return staging + "/" + crypto::to_hex(sha256.view());
   };
-  // In separate passes, so that one commit of the journal serves all the files.
-  for (const bool is_syncing : {false, true}) {
-    for (const crypto::Digest& sha256 : files) {
-      const ledger::Descriptor file(system_disk(), system_disk().open(staged(sha256), O_RDONLY));
-      if (!file.is_open() ||
-          (is_syncing ? system_disk().fsync(file.number()) : service::seal(file.number())) != 0)
-        return disk_error("cannot write {}", staged(sha256));
-    }
+  std::vector<std::string> paths;
+  for (const crypto::Digest& sha256 : files) {
+    const std::string& path = paths.emplace_back(staged(sha256));
+    const ledger::Descriptor file(system_disk(), system_disk().open(path, O_RDONLY));
+    if (!file.is_open() || service::seal(file.number()) != 0) return disk_error("cannot write {}", path);
   }
+  CIRCULA_TRY(sync_all(paths));
   for (const crypto::Digest& sha256 : files) {
     if (system_disk().rename(staged(sha256), files_.path_of(sha256)) != 0)
       return disk_error("cannot rename {}", staged(sha256));

@@ -92,6 +92,13 @@ Result<crypto::Digest> DigestCache::digest_of(const std::string& file, const Tre
   return digest;
 }
 
+void DigestCache::add_moved(const std::string& file, const crypto::Digest& digest) {
+  struct stat status {};
+  if (::lstat(file.c_str(), &status) == 0 &&
+      status.st_mtim.tv_sec + kSettlingSeconds <= service::wall_seconds())
+    used_[node_of(status).stamp] = digest;
+}
+
 void DigestCache::save() const {
   if (path_.empty() || used_ == known_) return;
   std::string text;

@@ -27,7 +27,9 @@ class DigestCache {
   explicit DigestCache(std::string path = {});
 
   [[nodiscard]] Result<crypto::Digest> digest_of(const std::string& file, const TreeNode& node);
-  // Keeps the digests that were asked for.
+  // For a file that was hashed, and has only been renamed since.
+  void add_moved(const std::string& file, const crypto::Digest& digest);
+  // Keeps the digests that were asked for or added.
   void save() const;
 
  private:

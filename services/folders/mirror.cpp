@@ -10,6 +10,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
+#include "services/folders/bulk_sync.h"
 
 namespace circula::cli::folders {
 namespace {
@@ -27,11 +28,9 @@ Error local_failure(const char* action, const std::string& path, const std::erro
   return error(Code::E_FILE, ledger::disk_error(action, path).detail);
 }
 
-Result<void> sync_path(const std::string& path) {
-  ledger::DiskCalls& disk = ledger::system_disk();
-  const ledger::Descriptor opened(disk, disk.open(path, O_RDONLY));
-  return opened.is_open() && disk.fsync(opened.number()) == 0 ? Result<void>()
-                                                              : local_failure("cannot sync {}", path);
+Result<void> sync_local(const std::vector<std::string>& paths) {
+  const auto synced = sync_all(paths);
+  return synced ? synced : error(Code::E_FILE, synced.error().detail);
 }
 
 // Of a relative path, from the innermost outwards.
@@ -150,7 +149,24 @@ Result<Mirror::Update> Mirror::plan(const FileList& files) {
   return update;
 }
 
-Result<void> Mirror::move_files(const Update& update) const {
+Result<std::vector<std::string>> Mirror::stage_copies(const FileList& files) const {
+  std::vector<std::string> sources;
+  std::set<crypto::Digest> taken;
+  for (const Entry& file : files) {
+    std::string& source = sources.emplace_back(staged(file.sha256));
+    if (taken.insert(file.sha256).second) continue;
+    source += fmt::format(".{}", sources.size());
+    std::error_code failed;
+    std::filesystem::copy_file(staged(file.sha256), source, std::filesystem::copy_options::overwrite_existing,
+                               failed);
+    if (failed) return local_failure("cannot write {}", source, failed);
+  }
+  CIRCULA_TRY(sync_local(sources));
+  return sources;
+}
+
+Result<void> Mirror::move_files(const Update& update) {
+  CIRCULA_TRY(const auto sources, stage_copies(update.written));
   std::set<std::string> changed{""};
   for (auto path = update.removed.rbegin(); path != update.removed.rend(); ++path) {
     if (std::remove((directory_ + "/" + *path).c_str()) != 0 && errno != ENOENT)
@@ -160,29 +176,20 @@ Result<void> Mirror::move_files(const Update& update) const {
       ledger::system_disk().rmdir(directory_ + "/" + parent);  // if it is empty now
     }
   }
-  std::map<crypto::Digest, std::size_t> uses;
-  for (const Entry& file : update.written) ++uses[file.sha256];
-  for (const Entry& file : update.written) {
+  for (auto source = sources.begin(); const Entry& file : update.written) {
     const std::string target = directory_ + "/" + file.path;
-    std::string source = staged(file.sha256);
     std::error_code failed;
-    if (--uses[file.sha256] != 0) {
-      source += ".copy";
-      std::filesystem::copy_file(staged(file.sha256), source,
-                                 std::filesystem::copy_options::overwrite_existing, failed);
-    }
-    if (!failed) {
-      CIRCULA_TRY(sync_path(source));
-      std::filesystem::create_directories(ledger::parent_directory(target), failed);
-    }
-    if (!failed) std::filesystem::rename(source, target, failed);
+    std::filesystem::create_directories(ledger::parent_directory(target), failed);
+    if (!failed) std::filesystem::rename(*source++, target, failed);
     if (failed) return local_failure("cannot write {}", target, failed);
+    digests_.add_moved(target, file.sha256);
     for (const std::string& parent : ancestors_of(file.path)) changed.insert(parent);
   }
+  std::vector<std::string> directories;
   for (const std::string& path : changed) {
-    CIRCULA_TRY(exists(directory_ + "/" + path) ? sync_path(directory_ + "/" + path) : Result<void>());
+    if (exists(directory_ + "/" + path)) directories.push_back(directory_ + "/" + path);
   }
-  return {};
+  return sync_local(directories);
 }
 
 Result<void> Mirror::apply(const Update& update, const std::string& signed_statement,

@@ -51,7 +51,9 @@ class Mirror {
   using Owned = std::map<std::string, std::set<crypto::Digest>>;  // by path
 
   [[nodiscard]] Result<Owned> owned_files() const;
-  [[nodiscard]] Result<void> move_files(const Update& update) const;
+  // A durable staged file for each entry, although several may have one digest.
+  [[nodiscard]] Result<std::vector<std::string>> stage_copies(const FileList& files) const;
+  [[nodiscard]] Result<void> move_files(const Update& update);
 
   std::string directory_;
   DigestCache digests_{own("digests")};
