@@ -18,3 +18,12 @@ export async function missingFiles(exchange?: string): Promise<readonly MissingF
     .catch(() => undefined);
   return Array.isArray(answer?.listings) ? answer.listings : [];
 }
+
+const pending = new Map<string | undefined, Promise<readonly MissingFiles[]>>();
+
+/** The tiles of a page share one request. */
+export async function lacksFiles(listing: string, exchange: string | undefined): Promise<boolean> {
+  const missing = pending.get(exchange) ?? missingFiles(exchange).finally(() => pending.delete(exchange));
+  pending.set(exchange, missing);
+  return (await missing).some((one) => one.listing === listing);
+}

@@ -18,11 +18,13 @@ import { to } from "../address.ts";
 import { Badge } from "../components/Badge.tsx";
 import { Tile } from "../components/Tile.tsx";
 import { UserText } from "../components/UserText.tsx";
+import { lacksFiles } from "../hosting/missing.ts";
 import { AssessmentBadges } from "../ledger/assessments/Badges.tsx";
 import type { AttestationFields } from "../ledger/attestation_forms.ts";
 import { Purposes } from "../ledger/deal/Purposes.tsx";
 import { RestrictionMark } from "../ledger/restriction/Restriction.tsx";
 import { choiceTitle } from "../ledger/words.ts";
+import { useLoaded } from "../loaded.ts";
 import { words } from "./catalogue_words.ts";
 import { words as listingWords } from "./listing_words.ts";
 import type { Browsed } from "./load.ts";
@@ -51,6 +53,7 @@ export const categoryIcon = (category: string) => categoryIcons.get(category) ??
 export function ProductTile({ entry }: { entry: Browsed["listings"][number] }) {
   const { id, offer, product, supplier } = entry;
   const { category = "", description } = entry.details;
+  const isMissing = useLoaded(() => lacksFiles(id, offer.exchange), [id]).value;
   return (
     <Tile
       href={to("listing", id)}
@@ -65,7 +68,11 @@ export function ProductTile({ entry }: { entry: Browsed["listings"][number] }) {
       }
       footer={
         <>
-          <Price of={offer} unit={product.unit} details={entry.details} tariff={entry.tariff} />
+          {isMissing ? (
+            <Badge tone="inactive">{listingWords().unavailable}</Badge>
+          ) : (
+            <Price of={offer} unit={product.unit} details={entry.details} tariff={entry.tariff} />
+          )}
           <RestrictionMark subject={`listing/${id}`}>
             <Badge>{choiceTitle(product.kind)}</Badge>
           </RestrictionMark>

@@ -301,6 +301,31 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     expect(readdirSync(uploads)).toEqual([]);
   });
 
+  test("a product whose files are missing is not offered, and its seller is asked for them", async () => {
+    const { revisions } = call("exchange-a", "connector withdraw --revision 3");
+    expect(revisions).toEqual([3]);
+    await vi.waitFor(
+      async () => expect(await (await fetch(`${connector.url}/v1/missing`)).text()).toContain(product),
+      { timeout: waitMs, interval: 500 },
+    );
+    await openPage(buyer, "#/catalogue");
+    await buyer.getByRole("link", { name: /客流/ }).first().waitFor();
+    await shows(buyer, "暂不可购买");
+    await buyer.getByRole("link", { name: /客流/ }).first().click();
+    await shows(buyer, "卖方将文件上传至数据交易机构之前");
+    await openPage(seller, "#/tasks");
+    await shows(seller, "请重新上传产品文件，或将其下架");
+
+    await openPage(seller, `#/sell/${product}`);
+    market.write("only.csv", "north,3\n");
+    await drop(seller, join(market.directory, "only.csv"));
+    await press(seller, "发布修订版");
+    await shows(seller, "修订版 4 已发布");
+    await openPage(buyer, "#/catalogue");
+    await shows(buyer, "100.00");
+    await openPage(buyer, `#/deal/${contract}`);
+  });
+
   test("the product's page asks for a new mandate after a revocation", async () => {
     const session = await openSession(
       { url: market.url },
@@ -326,6 +351,6 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     await shows(seller, "版本 2 无法送达全部已付款的买方");
     await inspect(seller, "versions");
     await press(seller, "发布到版本 1");
-    await showsAfterRefresh("修订版 4 的文件");
+    await showsAfterRefresh("修订版 5 的文件");
   });
 });

@@ -1,5 +1,5 @@
 import type { Shape } from "circula";
-import { missingFiles } from "../../hosting/missing.ts";
+import { lacksFiles } from "../../hosting/missing.ts";
 import { loadAttestations } from "../../ledger/assessments/reports.ts";
 import { clearingPartners } from "../../ledger/clearing.ts";
 import { isStanding } from "../../ledger/deal/standing_offer.ts";
@@ -13,7 +13,7 @@ export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
 export async function loadListing(id: string, reader: string | undefined, signal: AbortSignal) {
   const listing = await readSubject<Offer>(`listing/${encodeURIComponent(id)}`, signal);
   const offer = listing.fields;
-  const missing = missingFiles(offer.exchange);
+  const isMissing = lacksFiles(listing.id, offer.exchange);
   const [operated, details, product, version, right, restriction, nowMs, attestations, standing] =
     await Promise.all([
       ifFound(readSubject<OperatedFields>(`operated/${offer.product}`, signal)),
@@ -51,7 +51,7 @@ export async function loadListing(id: string, reader: string | undefined, signal
     attestations,
     status: statusAt(offer, nowMs),
     restriction,
-    lacksFiles: (await missing).some((one) => one.listing === listing.id),
+    lacksFiles: await isMissing,
     obstacle: reader ? await obstacleFor(reader, cheapest, sellers, signal) : undefined,
     nowMs,
     subjects: [listing, standing, details, operated, operation, tariff, product, version, right].filter(
