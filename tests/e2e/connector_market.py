@@ -207,6 +207,7 @@ class Connector:
         self.origin = f"{'https' if tls else 'http'}://{self.host}:{self.port}"
         self.certificate = self.home / "fullchain.pem" if tls else None
         self.process: subprocess.Popen[bytes] | None = None
+        self.spare_mib = 0  # if set, the memory that it may add after its start
         if tls:
             self.renew_certificate()
         self.configure()
@@ -233,6 +234,8 @@ class Connector:
         assert self.process.stdout
         with self.process.stdout as output:
             assert output.readline().startswith(f"ready http={self.origin} ".encode()), self.log.read_text()
+        if self.spare_mib:
+            cap_memory(self.process.pid, self.spare_mib)
 
     def kill(self) -> None:
         if self.process:

@@ -5,7 +5,7 @@ import shutil
 import time
 import unittest
 
-from connector_market import await_reset, await_value, cap_memory
+from connector_market import await_reset, await_value
 from folder_market import LARGE, MIB, FolderTest, HostingTest, call, digest_of, json_of, read_tree, refusal, write_tree
 
 TRIPS = {"trips.csv": b"trips"}
@@ -140,11 +140,10 @@ class Hosted(HostingTest):
         self.connector.start()
         await_value(lambda: json_of(self.connector.get("/v1/missing"))["reopened_s"] > 0, True)
 
-    def test_limits_of_bodies_under_a_cap_on_memory(self) -> None:
+    def test_limits_of_bodies(self) -> None:
         self.connector.start()
         seller = self.uploader(self.seller.offer().product)
         seller.state()
-        cap_memory(self.connector.process.pid, 400)
         files = [{"sha256": f"{n:064x}", "size_bytes": 1} for n in range(200_001)]
         self.assertEqual(len(json_of(seller.ask("POST", "/v1/uploads", {"files": files[1:]}))["missing"]), 200_000)
         self.assertEqual(seller.ask("POST", "/v1/uploads", {"files": files}).outcome, "400 E_REQUEST")
@@ -152,6 +151,16 @@ class Hosted(HostingTest):
             for count in values, values + 1, 10_000_000:
                 reply = seller.ask("POST", f"/v1/{route}", b"[" + b"0," * (count - 2) + b"0]")
                 self.assertEqual(b"JSON values" in reply.body, count > values, reply.body)
+
+    def test_a_revision_has_200000_files_and_a_list_of_40_mib(self) -> None:
+        self.connector.start()
+        seller = self.uploader(self.seller.offer().product)
+        many = {f"{n:06}": b"" for n in range(200_000)}
+        long = {f"{n:0189}": b"" for n in range(40 * 4096)}  # lines of 256 bytes
+        longer = {name + "0" * (n == 0): b"" for n, name in enumerate(long)}
+        trees = many | {"z": b""}, many, longer, long
+        outcomes = [seller.commit(seller.statement(tree), tree).outcome for tree in trees]
+        self.assertEqual(outcomes, ["422 E_LIMIT", "200"] * 2)
 
 
 if __name__ == "__main__":

@@ -298,11 +298,12 @@ class FolderTest(ConnectorTest):
 
 
 class HostingTest(FolderTest):
-    """The connector is the exchange's, and the provider has none."""
+    """The connector is the exchange's, and the provider has none. It has a cap on its memory."""
 
     def new_connector(self, tls: bool = False, owner: str = "exchange-a") -> Connector:
         connector = super().new_connector(tls, owner)
         connector.configure("[hosting]", "enabled = true")
+        connector.spare_mib = 400
         return connector
 
     def publish_words(self, tree: Tree, target: str, *options: object) -> tuple[object, ...]:

@@ -18,7 +18,7 @@ from urllib.parse import quote, urlencode
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from connector_market import ENVIRONMENT, Offer, Seller, ask, await_value, base64url, bearer
+from connector_market import ENVIRONMENT, Offer, Seller, ask, await_value, base64url, bearer, cap_memory
 from metered_market import SIDES, metered_market
 from one_node import PATIENCE, circula, run
 from reverse_proxy import free_port
@@ -252,6 +252,7 @@ class Portal:
         self.origin = f"http://127.0.0.1:{self.port}"
         self.process: subprocess.Popen[bytes] | None = None
         self.environment, self.clock_shift_s = ENVIRONMENT, 0
+        self.spare_mib = 0  # if set, the memory that it may add after its start
         self.stranger = Caller(self)
         self.configure()
 
@@ -269,6 +270,8 @@ class Portal:
         assert self.process.stdout
         with self.process.stdout as output:
             assert output.readline().startswith(b"ready http="), self.log.read_text()
+        if self.spare_mib:
+            cap_memory(self.process.pid, self.spare_mib)
 
     def token(self, key: Key) -> str:
         now = int(time.time()) + self.clock_shift_s

@@ -21,13 +21,14 @@ def problem(response: Response) -> dict[str, object]:
 
 
 class SiteTest(MailTest):
-    """No log may contain a secret that a test has sent."""
+    """No log may contain a secret that a test has sent, and the portal has a cap on its memory."""
 
     def setUp(self) -> None:
         super().setUp()
         self.secrets: set[str] = set()
         self.site = Site(self.post, self.token, self.server, self.seller.chain_id, scrypt_cost=2)
         self.portal.shift_clock(0)
+        self.portal.spare_mib = 100
         self.reconfigure("site = true")
 
     def tearDown(self) -> None:
