@@ -22,10 +22,11 @@ Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& ques
                                  const std::optional<crypto::Policy>& policy, const VisitEntries& visit) {
   const Error other = error(Code::E_PROOF, "the node proved other entries than the requested ones");
   const auto end = question.indexes.end();
-  std::optional<std::uint64_t> height = question.height;
-  for (auto next = question.indexes.begin(); next != end || height; height.reset()) {
+  const std::uint64_t height = question.height.value_or(0);
+  bool needs_block = question.height.has_value();
+  for (auto next = question.indexes.begin(); next != end || needs_block; needs_block = false) {
     std::string target = "/v1/receipts?with=" + std::string(ledger::to_string(question.detail));
-    if (height) target += "&height=" + std::to_string(*height);
+    if (needs_block) target += "&height=" + std::to_string(height);
     std::size_t count = 0;
     for (auto index = next; index != end && count < ledger::kEntryProofsMax; ++index, ++count)
       target += (count == 0 ? "&entries=" : ",") + std::to_string(*index);
@@ -36,7 +37,7 @@ Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& ques
           "this node cannot prove log entries; upgrade it to version 0.6.0, or choose another with --url");
     CIRCULA_TRY(auto text, std::move(response));
     CIRCULA_TRY(auto proofs, checked_entries(client, text, policy));
-    if (proofs.detail != question.detail || (height && !proofs.blocks.contains(*height)) ||
+    if (proofs.detail != question.detail || (needs_block && !proofs.blocks.contains(height)) ||
         (count > 0 && proofs.entries.empty()))
       return other;
     // A large response ends early.
