@@ -94,8 +94,8 @@ void add_next_steps(RecordChanges& changes, const TasksBySubject& before, const 
       const auto is_unchanged = [&](const Task& old) {
         return is_same_step(old, task) && old.permitted && old.due_ms == task.due_ms;
       };
-      if (!task.optional && task.permitted && std::ranges::none_of(before.at(key), is_unchanged) &&
-          actions.insert(task.action).second)
+      if (!task.optional && !task.is_upcoming && task.permitted &&
+          std::ranges::none_of(before.at(key), is_unchanged) && actions.insert(task.action).second)
         changes.add(kNext, "task", key, task_values(task));
     }
   }

@@ -7,6 +7,7 @@
 #include "ledger/hazards/hazards.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/members/outage.h"
+#include "ledger/reminders/reminders.h"
 #include "ledger/trade/buy.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/hold.pb.h"
@@ -131,6 +132,9 @@ Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectRead
     replace_tasks_of_void_draft(state, chain, *list);
     for (Duty& duty : list->duties) duty.due_s = response_deadline(execution, duty.due_s);
     found.push_back({*subject, std::move(list->tasks), std::move(list->duties)});
+    TaskList reminders{key, list->type, list->fields, &execution, candidate};
+    found.back().has_faulted = contain("tasks", [&] { reminder_tasks(reminders); }).has_value();
+    found.back().reminders = std::move(reminders.tasks);
     found.back().subject.fields = std::move(list->fields);
   }
   return found;

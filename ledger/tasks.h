@@ -23,7 +23,8 @@ struct SubjectTasks {
   Subject subject;  // with its fields as of the requested time
   std::vector<Task> tasks;
   std::vector<Duty> duties;
-  bool has_faulted = false;  // its tasks and duties are unknown
+  bool has_faulted = false;          // its tasks and duties are unknown
+  std::vector<Task> reminders = {};  // see reminders/reminders.h
 };
 
 // The tasks of one subject in a state that is being changed. Empty if it does not exist, or after a rule fault.

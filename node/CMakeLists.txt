@@ -15,6 +15,11 @@ endforeach()
 configure_file(imports/embedded.cpp.in imports_embedded.cpp @ONLY)
 target_sources(circula_node PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/imports_embedded.cpp)
 
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/definitions/waits.json)
+file(READ ${CMAKE_SOURCE_DIR}/definitions/waits.json waits)
+configure_file(api/waits_embedded.cpp.in waits_embedded.cpp @ONLY)
+target_sources(circula_node PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/waits_embedded.cpp)
+
 foreach(language en zh)
   file(GLOB files CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/definitions/locale/${language}/*.json)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})

@@ -52,11 +52,17 @@ std::string task_rows(Names& names, const std::string& id, api::Task task) {
   if (actors.empty()) actors.push_back(term_text(task.role()));
   std::string text =
       "  " + code_text(short_id(id)) + "  " + action + "\n" + tr("    Action by: {}\n", enumerated(actors));
+  if (task.since_ms() != 0) {
+    const std::string since = minute_text(task.since_ms());
+    text += tr("    Since: {}\n", task.late() && !task.overdue() ? with_remark(since, tr("LATE")) : since);
+  }
   if (task.has_due_ms()) {
     const std::string due = last_valid_text(static_cast<std::int64_t>(task.due_ms()) / 1000);
     text += tr("    Due by: {}\n", task.overdue() ? with_remark(due, tr("OVERDUE")) : due);
   }
   if (task.has_otherwise()) text += tr("    After the deadline: {}\n", label("task_outcomes", "otherwise"));
+  if (!task.has_otherwise() && !task.optional() && !task.meanwhile().empty())
+    text += tr("    Until then: {}\n", label("task_outcomes", "meanwhile"));
   if (const auto cause = task.cause(); !cause.empty())
     text += tr("    Cause: {}\n", quoted_text(translated(node::detail_at(cause))));
   if (const auto blocked = task.blocked(); !blocked.empty())
@@ -98,12 +104,25 @@ std::string awaited_draft_rows(Shell& shell, Names& names, api::TaskSubject subj
          tr("  Next: {}\n", shell.next_command({"approval", "give", id}));
 }
 
+Result<std::string> awaited_text(NodeClient& client, Names& names, const std::string& oid) {
+  const auto subjects = client.get_all("/v1/tasks?limit=1000&waiting=" + percent_encoded(oid), "subjects");
+  // A node of release 0.5.0 does not know the parameter.
+  if (!subjects) return subjects.error().code == Code::E_REQUEST ? Result<std::string>("") : subjects.error();
+  std::string text;
+  for (const api::TaskSubject subject : *subjects) {
+    for (const auto& task : subject.tasks())
+      text += task.upcoming() ? "" : task_rows(names, subject.id(), task);
+  }
+  return text.empty() ? text : tr("Waiting for others (reported by the node, unverified):\n") + text;
+}
+
 }  // namespace
 
 Result<std::string> tasks_text(Shell& shell, Names& names, const boost::json::array& subjects) {
   std::multimap<std::uint64_t, std::string> by_deadline;
   for (const api::TaskSubject subject : subjects) {
     for (const auto& task : subject.tasks()) {
+      if (task.upcoming()) continue;
       CIRCULA_TRY(const auto payment, clearing_payment_rows(names, subject, task));
       by_deadline.emplace(
           task.has_due_ms() ? task.due_ms() : UINT64_MAX,
@@ -127,15 +146,21 @@ Result<int> show_tasks(Shell& shell, const Arguments& arguments) {
     CIRCULA_TRY(const auto path, subject_path(names, arguments.id("OBJECT"), {}));
     target += "&of=" + percent_encoded(path);
   }
+  const bool is_own = !arguments.has("for") && !arguments.has("OBJECT") && !arguments.has("all");
   if (arguments.has("for")) {
     CIRCULA_TRY(const auto oid, names.organisation(arguments.text("for")));
     target += "&for=" + percent_encoded(oid);
-  } else if (!arguments.has("OBJECT") && !arguments.has("all")) {
+  } else if (is_own) {
     target += "&for=" + percent_encoded(caller.oid());
   }
   CIRCULA_TRY(const auto subjects, client.get_all(target, "subjects"));
-  CIRCULA_TRY(const auto text, shell.json() ? std::string() : tasks_text(shell, names, subjects));
-  shell.answer("tasks", {{"subjects", subjects}}, text.empty() ? tr("No pending tasks.\n") : text);
+  CIRCULA_TRY(auto text, shell.json() ? std::string() : tasks_text(shell, names, subjects));
+  if (text.empty()) text = tr("No pending tasks.\n");
+  if (is_own && !shell.json()) {
+    CIRCULA_TRY(const auto awaited, awaited_text(client, names, caller.oid()));
+    text += awaited;
+  }
+  shell.answer("tasks", {{"subjects", subjects}}, text);
   return 0;
 }
 

@@ -131,7 +131,12 @@ Result<void> revoke_ended_hosting(Shell& shell, Names& names) {
       client.get_all("/v1/tasks?kind=mandate&limit=1000&for=" + home.settings.oid, "subjects");
   if (!mandates) return {};  // the task remains
   for (const boost::json::value& mandate : *mandates) {
-    const std::string id = text_at(object_in(mandate), "id");
+    const api::TaskSubject subject(object_in(mandate));
+    const auto tasks = subject.tasks();
+    if (std::none_of(tasks.begin(), tasks.end(),
+                     [](api::Task task) { return task.action() == "revoke_mandate"; }))
+      continue;
+    const std::string id = subject.id();
     const RecordInput revocation{
         ledger::kRecordDelegate, 1, {{"revoke", {{"mandate", id}}}}, kCdoFirst.author};
     CIRCULA_TRY(auto drafted, draft_record(shell, client, names, revocation, {}));

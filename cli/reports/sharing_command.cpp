@@ -29,14 +29,15 @@ std::string mean_answer_days(api::SharingReportDepartmentsItem row) {
 
 std::string sharing_table(const boost::json::array& departments, Names& names) {
   if (departments.empty()) return tr("There are no departments in your scope.\n");
-  std::vector<std::vector<std::string>> table{{tr("Requests"), tr("Unanswered"), tr("Refusals"),
-                                               tr("Mean days"), tr("Late answers"), tr("Overdue duties"),
-                                               tr("Department")}};
+  std::vector<std::vector<std::string>> table{{tr("Requests"), tr("Pending"), tr("Refusals"), tr("Mean days"),
+                                               tr("Late answers"), tr("Closed unanswered"),
+                                               tr("Overdue duties"), tr("Department")}};
   for (const boost::json::value& department : departments) {
     const api::SharingReportDepartmentsItem row = department;
     const auto figure = [&row](const char* name) { return std::to_string(number_at(row, name)); };
     table.push_back({figure("received"), figure("pending"), figure("refused"), mean_answer_days(row),
-                     figure("answered_late"), figure("overdue"), names.described(code_text(row.oid()))});
+                     figure("answered_late"), figure("unanswered"), figure("overdue"),
+                     names.described(code_text(row.oid()))});
   }
   for (std::size_t column = 0; column + 1 < table.front().size(); ++column) right_align_column(table, column);
   return tr("Sharing requests received by each department (reported by the node, unverified):\n") +
@@ -45,9 +46,9 @@ std::string sharing_table(const boost::json::array& departments, Names& names) {
 }
 
 std::string sharing_csv(const boost::json::array& departments) {
-  constexpr const char* kFigures[] = {"entries",         "sent",          "received", "pending",
-                                      "answered",        "answered_late", "refused",  "answer_days_total",
-                                      "answer_days_max", "overdue"};
+  constexpr const char* kFigures[] = {"entries",         "sent",          "received",  "pending",
+                                      "answered",        "answered_late", "refused",   "answer_days_total",
+                                      "answer_days_max", "overdue",       "unanswered"};
   std::vector<std::string> cells{"name", "oid"};
   for (const char* figure : kFigures) cells.emplace_back(figure);
   std::string text = std::string(kCsvBeginning) + csv_row(cells);

@@ -309,7 +309,16 @@ class Buying {
                    "--months requires a product that is sold by the month; omit it for this product");
     if (!has_files()) return std::vector<SubscriptionPeriod>();
     CIRCULA_TRY(const auto months, subscription_months(arguments_));
-    return ordered_periods(months, order_->total_minor(), order_->open_until_s(), run_.now());
+    CIRCULA_TRY(const auto ordered, order_time());
+    return ordered_periods(months, order_->total_minor(), ordered, order_->open_until_s(), run_.now());
+  }
+
+  [[nodiscard]] Result<ledger::Seconds> order_time() const {
+    if (!order_.exists()) return run_.now();
+    CIRCULA_TRY(const auto history,
+                api::as<api::History>(buyer_.client.get("/v1/history/order/" + order_.id + "?limit=1")));
+    for (const auto row : history.rows()) return static_cast<ledger::Seconds>(row.time_ms() / 1000);
+    return run_.now();
   }
 
   // Replaces the single milestone, and returns the review's sentence.

@@ -31,11 +31,12 @@ Result<ledger::SubscriptionMonths> subscription_months(const Arguments& argument
 }
 
 std::vector<ledger::SubscriptionPeriod> ordered_periods(const ledger::SubscriptionMonths& months,
-                                                        std::int64_t total_minor, ledger::Seconds order_end,
-                                                        ledger::Seconds now) {
+                                                        std::int64_t total_minor, ledger::Seconds ordered,
+                                                        ledger::Seconds order_end, ledger::Seconds now) {
   const ledger::Seconds start =
-      std::min(order_end - contract_default<int>("/order_days") * ledger::kSecondsPerDay,
-               ledger::end_of_day_after(now, 0));
+      std::max(ledger::end_of_day_after(ordered, 0),
+               std::min(order_end - contract_default<int>("/order_days") * ledger::kSecondsPerDay,
+                        ledger::end_of_day_after(now, 0)));
   return ledger::subscription_periods(months, total_minor, start,
                                       contract_default("/subscription/cure_days"));
 }

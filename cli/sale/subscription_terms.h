@@ -9,9 +9,9 @@ namespace circula::cli {
 // Reads --months, --snapshot-months and --period-months. E_USAGE.
 [[nodiscard]] Result<ledger::SubscriptionMonths> subscription_months(const Arguments& arguments);
 
-// The periods of an order that is open until `order_end`.
+// The periods of an order that was placed at `ordered`, and is open until `order_end`.
 [[nodiscard]] std::vector<ledger::SubscriptionPeriod> ordered_periods(
-    const ledger::SubscriptionMonths& months, std::int64_t total_minor, ledger::Seconds order_end,
-    ledger::Seconds now);
+    const ledger::SubscriptionMonths& months, std::int64_t total_minor, ledger::Seconds ordered,
+    ledger::Seconds order_end, ledger::Seconds now);
 
 }  // namespace circula::cli

@@ -171,11 +171,8 @@ Result<void> close(Execution& execution, const proto::PeriodClose& body) {
     CIRCULA_TRY(measured,
                 guaranteed_days(agreements, agreement_name(id), static_cast<int>(version), must(measured)));
   }
-  // What is accepted on the last day is settled days later: until then nobody knows what is lacking.
   const std::string& exchange = rules.guaranteed_at;
-  const std::int64_t settled_s =
-      std::max(body.to_s() + kSettledWithinDays * kSecondsPerDay,
-               work_calendar(execution.parameters()).deadline(body.to_s() - 1, kSettledWithinWorkingDays));
+  const std::int64_t settled_s = closable_from(execution, body.to_s());
   if (!exchange.empty() && settled_s > execution.time_s())
     return error(Code::E_PERIOD_OPEN,
                  "guarantees are paid at an exchange, so the period can be closed only when both 7 days and "
@@ -193,6 +190,11 @@ constexpr EffectType kPeriodCloseEffects[] = {
     effect_type<proto::AgreementPeriodClosed>(kEffectPeriodClosed, "period closed")};
 
 }  // namespace
+
+std::int64_t closable_from(const Execution& execution, std::int64_t end_s) {
+  return std::max(end_s + kSettledWithinDays * kSecondsPerDay,
+                  work_calendar(execution.parameters()).deadline(end_s - 1, kSettledWithinWorkingDays));
+}
 
 const Family kPeriodCloseFamily = {"period close", kPeriodCloseRecords, kPeriodCloseEffects, {}, {}};
 

@@ -22,4 +22,8 @@ inline constexpr int kClosedPeriodsMax = 64;
 
 inline constexpr std::uint16_t kEffectPeriodClosed = 2801;
 
+// For guarantees at an exchange. What is accepted on a period's last day is settled days later, and until then nobody knows
+// what is lacking.
+[[nodiscard]] std::int64_t closable_from(const Execution& execution, std::int64_t end_s);
+
 }  // namespace circula::ledger

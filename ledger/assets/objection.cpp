@@ -282,19 +282,33 @@ bool is_open_objection(const proto::ObjectionState& objection) {
   return objection.status() == proto::OBJECTION_STATUS_OPEN;
 }
 
+std::set<std::string> challenged_parties(Execution& execution, const Registered& subject) {
+  const proto::TitleState title = title_of(execution, subject);
+  std::set<std::string> parties(title.applicants().begin(), title.applicants().end());
+  for (const proto::RightKind right : kRightKinds) {
+    for (std::string& oid : holders_of(execution, subject.id(), right)) parties.insert(std::move(oid));
+  }
+  return parties;
+}
+
 void judge_task(Execution& execution, const proto::ObjectionState& objection, TaskList& list) {
   const auto subject = read_registered(execution, short_id(objection.subject()));
   if (!subject) return;
   const std::uint64_t due_ms = ledger_ms(response_deadline(execution, objection.decide_by_s()));
+  const std::set<std::string> owners = challenged_parties(execution, *subject);
   if (execution.time_ms() < due_ms) {
     const std::string registrar = registrar_in_charge(execution, *subject);
     return list.add({.action = "decide_objection",
                      .actors = {registrar},
                      .due_ms = due_ms,
                      .otherwise = "regulator_decides",
-                     .permitted = check_unrelated(execution, registrar, objection.objector(), {})});
+                     .permitted = check_unrelated(execution, registrar, objection.objector(), {}),
+                     .waiting = {owners.begin(), owners.end()}});
   }
-  list.add({.action = "decide_instead", .role = "regulator", .due_ms = due_ms});
+  list.add({.action = "decide_instead",
+            .role = "regulator",
+            .due_ms = due_ms,
+            .waiting = {owners.begin(), owners.end()}});
   if (list.candidate.empty() || !check_impartial(execution, list.candidate, objection, false)) return;
   if (has_authority(execution, list.candidate,
                     {.in = supervised_place(execution, *subject), .is_active = true}))
@@ -304,12 +318,7 @@ void judge_task(Execution& execution, const proto::ObjectionState& objection, Ta
 void reply_task(Execution& execution, const proto::ObjectionState& objection, TaskList& list) {
   const auto subject = read_registered(execution, short_id(objection.subject()));
   if (!subject || objection.answers_size() >= kAnswersMax) return;
-  const proto::TitleState title = title_of(execution, *subject);
-  std::set<std::string> parties(title.applicants().begin(), title.applicants().end());
-  for (const proto::RightKind right : kRightKinds) {
-    const proto::RightState table = right_table(execution, subject->id(), right);
-    for (const proto::Holder& holder : table.holders()) parties.insert(holder.oid());
-  }
+  std::set<std::string> parties = challenged_parties(execution, *subject);
   for (const proto::ObjectionAnswer& answer : objection.answers()) parties.erase(answer.by());
   if (parties.empty()) return;
   list.add({.action = "reply_objection",

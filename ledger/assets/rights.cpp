@@ -405,6 +405,13 @@ proto::RightState right_table(Execution& execution, const ShortId& subject, prot
       .value_or(proto::RightState());
 }
 
+std::vector<std::string> holders_of(Execution& execution, const ShortId& subject, proto::RightKind right) {
+  const proto::RightState table = right_table(execution, subject, right);
+  std::vector<std::string> oids;
+  for (const proto::Holder& holder : table.holders()) oids.push_back(holder.oid());
+  return oids;
+}
+
 std::uint32_t held_ppm(const proto::RightState& table, std::string_view oid) {
   for (const proto::Holder& holder : table.holders()) {
     if (holder.oid() == oid) return holder.ppm();

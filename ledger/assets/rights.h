@@ -41,6 +41,8 @@ inline constexpr proto::RightKind kRightKinds[] = {proto::RIGHT_KIND_HOLDING, pr
 // The table of a right; empty when none was opened.
 [[nodiscard]] proto::RightState right_table(Execution& execution, const ShortId& subject,
                                             proto::RightKind right);
+[[nodiscard]] std::vector<std::string> holders_of(Execution& execution, const ShortId& subject,
+                                                  proto::RightKind right);
 [[nodiscard]] std::uint32_t held_ppm(const proto::RightState& table, std::string_view oid);
 
 // The holder from which an effect on a right moves shares. Empty for the effect that opens it.

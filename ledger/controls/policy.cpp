@@ -96,10 +96,12 @@ void policy_task(Execution& execution, const proto::PolicyState& stored, TaskLis
   const proto::PolicyState state = current_policy(execution, stored);
   list.fields = canonical_text(state);
   if (!state.has_pending()) return;
-  list.add({.action = "review_policy",
-            .actors = {list.key.substr(list.key.find('/') + 1)},
-            .due_ms = ledger_ms(state.pending_from_s()),
-            .otherwise = "policy_applies"});
+  list.add(
+      {.action = "review_policy",
+       .actors = {list.key.substr(list.key.find('/') + 1)},
+       .due_ms = ledger_ms(state.pending_from_s()),
+       .otherwise = "policy_applies",
+       .optional = state.current().approval_rules().empty()});  // the first policy can remove no safeguard
 }
 
 constexpr RecordType kPolicyRecords[] = {

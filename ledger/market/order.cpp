@@ -276,12 +276,18 @@ void order_tasks(Execution& execution, const proto::OrderState& order, TaskList&
     task.actors = {order.seller(), order.buyer(), order.exchange()};
     task.permitted = execution.permit(
         Action::kSell, Target::at_version(short_id(order.product()), order.product_version()), {});
+    if (const auto product = find_certified(execution, order.product(), {}); task.permitted && !product)
+      task.permitted = product.error();
   } else {
     if (!check_open(execution, order, {})) return;
-    const auto sellers = right_table(execution, short_id(order.product()), proto::RIGHT_KIND_OPERATION);
-    for (const proto::Holder& holder : sellers.holders()) task.actors.push_back(holder.oid());
+    task.actors = holders_of(execution, short_id(order.product()), proto::RIGHT_KIND_OPERATION);
     task.permitted = check_acceptable(
         execution, order, execution.must_read<proto::ListingState>(listing_key(short_id(order.listing()))));
+  }
+  // One of several holders may suffice to answer.
+  if (task.actors.size() == 1 || task.action == "sign_contract") {
+    for (const std::string& actor : task.actors)
+      if (task.permitted) task.permitted = check_active_at(execution, actor, order.exchange(), {});
   }
   list.add(std::move(task));
 }

@@ -52,8 +52,12 @@ bool awaits_confirmation(const proto::PayoutAccountsState& state) {
 void add_confirmation_task(Execution& execution, const proto::PayoutAccountsState& /*state*/,
                            TaskList& list) {
   const std::string currency = list.key.substr(list.key.rfind('/') + 1);
-  if (const auto bank = settlement_bank(execution, account_stake(execution, list.key).exchange, currency, {}))
-    list.add({.action = "confirm_account", .actors = {bank->bank()}});
+  const std::size_t payee = list.key.find('/') + 1;
+  const std::string exchange = account_stake(execution, list.key).exchange;
+  if (const auto bank = settlement_bank(execution, exchange, currency, {}))
+    list.add({.action = "confirm_account",
+              .actors = {bank->bank()},
+              .waiting = {list.key.substr(payee, list.key.find('@') - payee), exchange}});
 }
 
 constexpr RecordType kPayoutRequestRecords[] = {

@@ -158,6 +158,7 @@ std::vector<Duty> provider_duties(const proto::ShareState& share, Seconds now_s)
     duty.owed_to = share.receiver();
     duty.due_s = due_s;
     duty.done_s = done_s != 0 ? done_s : over_s;
+    duty.is_unfulfilled = done_s == 0 && over_s != 0;
     duties.push_back(std::move(duty));
   };
   add({.action = "answer_share", .owed_by = share.provider()}, share.answer_due_s(), share.answered_at_s());

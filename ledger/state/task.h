@@ -3,7 +3,8 @@
 //
 // Invariants
 //  1. a task function changes nothing and does not depend on signers;
-//  2. only open subjects have tasks. Whether a subject is open depends on its fields alone, so nodes can index it;
+//  2. only open subjects have tasks, apart from reminders/. Whether a subject is open depends on its fields alone, so
+//     nodes can index it;
 //  3. the actors of a private subject's tasks are its parties or their successors.
 //
 // A duty is a task that regulators supervise. It can arise on a closed subject, is kept after it is fulfilled, and is
@@ -28,6 +29,10 @@ struct Task {
   std::map<std::string_view, std::string> scope =
       {};                           // of the attestation to issue, by field, as users write it
   std::optional<Error> cause = {};  // the failure that the action repairs
+  bool is_upcoming = false;         // its time has not come, but connectors plan with it
+  // These replace the fields that the action's row in definitions/waits.json names.
+  Seconds since_s = 0;
+  std::vector<std::string> waiting = {};
 };
 
 struct Duty {
@@ -41,6 +46,7 @@ struct Duty {
   Seconds done_s = 0;           // 0: not fulfilled
   SubjectKey evidence = {};     // the subject that fulfilled it
   Result<void> permitted = {};
+  bool is_unfulfilled = false;  // `done_s` is the end of its subject, after the deadline
 
   [[nodiscard]] bool is_overdue(std::uint64_t time_ms) const {
     return done_s == 0 && ledger_ms(due_s) <= time_ms;

@@ -3,10 +3,12 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/assets/product.pb.h"
+#include "ledger/members/suspension.h"
 #include "ledger/trade/contract_exchange.h"
 #include "ledger/trade/licence.h"
 #include "ledger/trade/monthly.h"
-#include "ledger/trade/reported_version.h"
+#include "ledger/trade/settlement.h"
 #include "ledger/trade/settlement_exchange.h"
 #include "ledger/trade/side_checks.h"
 
@@ -25,7 +27,9 @@ void add_counting_task(const Execution& execution, const proto::MilestoneState& 
   if (!check_count_time(milestone, is_started, execution.time_s())) return;
   task.action = "start_metering";
   if (is_started) {
+    task.since_s = milestone.due_s();
     task.action = "final_count";
+    task.otherwise = "buyer_may_close";
     task.permitted = {};
   }
   list.add(std::move(task));
@@ -43,8 +47,63 @@ void schedule_month_funding(const Execution& execution, const proto::ContractSta
   task.otherwise = "month_not_served";
 }
 
+// A negotiated subscription follows the schedule that the rules enforce in a purchase.
+bool has_periods(Execution& execution, const LiveContract& contract) {
+  if (contract.is_purchase()) return true;
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
+  const auto version = execution.read<proto::ProductVersionState>(
+      product_key(short_id(licence.product()), licence.product_version()));
+  return version && version->description().unit() == proto::PRODUCT_UNIT_MONTH;
+}
+
+// A period starts after the snapshot and the previous period, and is completed after its own end.
+void schedule_period(Execution& execution, const LiveContract& contract, std::uint32_t n, Task& task) {
+  const bool starts = task.action == "deliver";
+  if (n < 2 || (!starts && task.action != "finish") || !has_periods(execution, contract)) return;
+  const proto::MilestoneState& snapshot = contract.state.milestones(0);
+  task.since_s =
+      starts && n == 2 ? snapshot.delivered_at_s() : period_end(contract.state, starts ? n - 1 : n);
+  task.is_upcoming =
+      execution.time_s() < task.since_s || (snapshot.delivered_at_s() == 0 && !has_ended(snapshot));
+}
+
+bool has_nothing_funded(const proto::ContractState& state) {
+  return std::ranges::all_of(state.milestones(),
+                             [](const auto& one) { return is_untouched(one) || has_ended(one); });
+}
+
+// A purchase cannot be funded again, nor can its periods start without the snapshot.
+bool is_stranded(const LiveContract& contract, const proto::MilestoneState& milestone) {
+  const proto::MilestoneState& snapshot = contract.state.milestones(0);
+  return contract.is_purchase() &&
+         ((is_untouched(milestone) && !contract.is_free()) ||
+          (!is_metered(milestone) && has_ended(snapshot) && snapshot.delivered_at_s() == 0));
+}
+
+void add_ending_task(Execution& execution, const LiveContract& contract, std::uint32_t n,
+                     const proto::MilestoneState& milestone, TaskList& list) {
+  const proto::ContractState& state = contract.state;
+  const bool cannot_continue = is_stranded(contract, milestone);
+  std::vector<std::string> sides{state.seller(), state.buyer()};
+  std::erase_if(sides, [&](const auto& side) {
+    return !cannot_continue && (!was_failed(execution, milestone, contract, side, execution.time_s()) ||
+                                (side == state.buyer() && !permit_reclaim(execution, contract, n, {})));
+  });
+  if (sides.empty()) return;
+  // Terminating would also end the later months of a metered contract, whose unused holds expire.
+  const bool frees_money = !is_untouched(milestone) && !contract.is_free() && sides.back() == state.buyer();
+  const Seconds missed_s = std::max(milestone.due_s(), milestone.cure_until_s());
+  list.add({.action = "end",
+            .actors = std::move(sides),
+            .optional = is_metered(milestone) ? !has_nothing_funded(state) || !cannot_continue
+                                              : !frees_money && !cannot_continue,
+            .permitted = permit_on_contract(execution, Action::kTerminate, contract.id, {}),
+            .since_s = missed_s <= execution.time_s() ? missed_s : 0});
+}
+
 void add_performance_tasks(Execution& execution, const LiveContract& contract, std::uint32_t n,
                            const proto::MilestoneState& milestone, TaskList& list) {
+  if (is_stranded(contract, milestone)) return;
   const proto::ContractState& state = contract.state;
   const std::int64_t due_s = milestone_deadline(
       execution, contract, milestone.cure_until_s() != 0 ? milestone.cure_until_s() : milestone.due_s());
@@ -63,31 +122,25 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract, s
     task.permitted = check_buyer_can_receive(execution, contract, {});
   }
   if (milestone.suspended()) task.action = "resume";
+  if (task.permitted) task.permitted = check_active_at(execution, task.actors.front(), state.exchange(), {});
+  if (task.permitted && task.action == "deliver") {
+    const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
+    task.permitted = check_delivery(execution, contract.id, licence.terms().modes(0), {});
+  }
   // The buyer may still have to await the seller's time to dispute.
   if (milestone.rejected() && !contract.is_free()) task.otherwise = "redelivery_closed";
+  if (contract.is_purchase() && milestone.status() < proto::CONTRACT_STATUS_DELIVERING)
+    task.otherwise = "delivery_late";
   if (is_metered(milestone) && needs_hold) schedule_month_funding(execution, state, milestone, task);
   if (is_metered(milestone) && !needs_hold) {
     add_counting_task(execution, milestone, std::move(task), list);
-  } else if (needs_hold ? !contract.is_purchase() : !milestone.rejected() || execution.time_s() < due_s) {
+  } else if (!milestone.rejected() || execution.time_s() < due_s) {
+    schedule_period(execution, contract, n, task);
     list.add(std::move(task));
   }
   if (is_final_count_overdue(execution, milestone, contract) &&
       permit_closing_month(execution, contract, n, {}))
-    list.add({.action = "confirm_count", .actors = {state.buyer()}, .optional = true});
-
-  std::vector<std::string> sides{state.seller(), state.buyer()};
-  std::erase_if(sides, [&](const auto& side) {
-    return !was_failed(execution, milestone, contract, side, execution.time_s()) ||
-           (side == state.buyer() && !permit_reclaim(execution, contract, n, {}));
-  });
-  if (sides.empty()) return;
-  // Once a delivery has started, its hold never expires, so only this returns the money.
-  const bool frees_money = milestone.status() == proto::CONTRACT_STATUS_DELIVERING && !contract.is_free() &&
-                           !is_metered(milestone) && sides.back() == state.buyer();
-  list.add({.action = "end",
-            .actors = std::move(sides),
-            .optional = !frees_money,
-            .permitted = permit_on_contract(execution, Action::kTerminate, contract.id, {})});
+    list.add({.action = "confirm_count", .actors = {state.buyer()}, .since_s = milestone.due_s()});
 }
 
 // Routine sales need no clerk, so the exchange steps in only if the seller keeps the other payees waiting.
@@ -107,10 +160,9 @@ void add_milestone_tasks(Execution& execution, const LiveContract& contract, std
                          const proto::MilestoneState& milestone, TaskList& list) {
   const proto::ContractState& state = contract.state;
   if (state.exchange().empty()) {
-    list.add(
-        {.action = "report",
-         .actors = {state.seller(), state.buyer()},
-         .permitted = permit_reported_settlement(execution, contract.id, state, execution.time_s(), {})});
+    list.add({.action = "report",
+              .actors = {state.seller(), state.buyer()},
+              .permitted = check_reportable(execution, contract.id, state, milestone.amount_minor())});
   } else if (milestone.status() == proto::CONTRACT_STATUS_DELIVERED && is_metered(milestone)) {
     list.add({.action = "confirm_count",
               .actors = {state.buyer()},
@@ -131,15 +183,17 @@ void add_milestone_tasks(Execution& execution, const LiveContract& contract, std
               .due_ms = due_ms,
               .otherwise = "seller_may_settle",
               .permitted = permitted});
-    if (execution.time_ms() >= due_ms)
-      list.add({.action = "settle_instead", .actors = {state.seller()}, .permitted = permitted});
+    list.add({.action = execution.time_ms() < due_ms ? "send_invoice" : "settle_instead",
+              .actors = {state.seller()},
+              .permitted = permitted});
   } else {
     add_performance_tasks(execution, contract, n, milestone, list);
+    add_ending_task(execution, contract, n, milestone, list);
   }
 }
 
 bool ends_milestone_hold(const Task& task) {
-  return task.action == "end" || task.action.starts_with("settle");
+  return task.action == "end" || task.action == "send_invoice" || task.action.starts_with("settle");
 }
 
 bool is_open_contract(const proto::ContractState& state) {

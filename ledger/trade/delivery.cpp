@@ -52,8 +52,7 @@ void write(Execution& execution, LiveContract& contract, std::uint16_t effect_ty
 // all their holds on the first day.
 Result<void> check_period_over(const Execution& execution, const LiveContract& contract, std::uint32_t n) {
   if (!contract.is_purchase() || n < 2) return {};
-  const Seconds end_s = contract.state.milestones(static_cast<int>(n) - 1).due_s() -
-                        contract.state.cure_days() * kSecondsPerDay;
+  const Seconds end_s = period_end(contract.state, n);
   if (execution.time_s() >= end_s) return {};
   return error(Code::E_TOO_SOON,
                UserMessage("the period of milestone {} lasts until {}", n, format_time(end_s)), "milestone");

@@ -43,6 +43,10 @@ struct LiveContract {
 [[nodiscard]] Result<proto::MilestoneState*> find_milestone(LiveContract& contract, std::uint32_t n,
                                                             const std::string& field);
 
+// Of the n-th milestone of a subscription, whose seller then has the days of cure to complete it.
+[[nodiscard]] inline std::int64_t period_end(const proto::ContractState& contract, std::uint32_t n) {
+  return contract.milestones(static_cast<int>(n) - 1).due_s() - std::int64_t{contract.cure_days()} * 86'400;
+}
 [[nodiscard]] bool has_ended(const proto::MilestoneState& milestone);
 // Whether the milestone's latest delivery is complete, and has not been rejected.
 [[nodiscard]] bool has_standing_delivery(const proto::MilestoneState& milestone);

@@ -6,6 +6,7 @@
 #include "ledger/assets/joint_signatures.h"
 #include "ledger/assets/operated.h"
 #include "ledger/format/data_digest.h"
+#include "ledger/members/identity.h"
 #include "ledger/trade/contract.h"
 #include "ledger/trade/reported_version.h"
 #include "ledger/trade/settlement_exchange.h"
@@ -145,6 +146,23 @@ constexpr SubjectFields kSettlementSubjects[] = {
 
 const Family kSettlementFamily = {
     "settlement", kSettlementRecords, kSettlementEffects, kSettlementSubjects, {}};
+
+Result<void> check_reportable(Execution& execution, const ShortId& id, const proto::ContractState& contract,
+                              std::int64_t amount_minor) {
+  CIRCULA_TRY(active_organisation(execution, contract.seller(), {}));
+  CIRCULA_TRY(active_organisation(execution, contract.buyer(), {}));
+  CIRCULA_TRY(permit_reported_settlement(execution, id, contract, execution.time_s(), {}));
+  LedgerAgreements agreements(execution);
+  pin_versions(agreements, contract);
+  const auto distribution =
+      distribute({product_name(short_id(contract.product())), execution.time_s(), amount_minor}, agreements,
+                 LedgerBook(execution, origin_at({})), kRecordDistributionLimits);
+  if (distribution) return {};
+  // The detail could disclose confidential terms.
+  return error(distribution.error().code,
+               "the revenue agreements cannot share a payment that is accepted today; report an earlier "
+               "acceptance, or terminate the deal");
+}
 
 Result<void> share_income(Execution& execution, const proto::Settle& body,
                           const proto::ContractState& contract, std::int64_t accepted_at_s,

@@ -35,4 +35,8 @@ using PostMoney = std::function<Result<MoneyByPayee>(const Distribution&)>;
                                         const proto::ContractState& contract, std::int64_t accepted_at_s,
                                         const PostMoney& post);
 
+// Whether the parties of a reported deal could settle this amount with an acceptance at the current time.
+[[nodiscard]] Result<void> check_reportable(Execution& execution, const ShortId& id,
+                                            const proto::ContractState& contract, std::int64_t amount_minor);
+
 }  // namespace circula::ledger

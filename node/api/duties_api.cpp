@@ -145,6 +145,7 @@ boost::json::object duty_view(const SubjectKey& key, const ledger::Duty& duty, s
   if (duty.done_s != 0) {
     put_time(view, "done", ledger::ledger_ms(duty.done_s));
     view["evidence"] = duty.evidence;
+    if (duty.is_unfulfilled) view["unfulfilled"] = true;
   }
   if (!duty.permitted) view["blocked"] = refusal_view(duty.permitted.error());
   return view;

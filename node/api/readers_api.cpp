@@ -98,12 +98,33 @@ struct Circle {
   bool is_exclusive = false;  // a public subject's owners and one other organisation
 };
 
+// A private subject's history root depends on its blinds, so only its readers know it. A reader passes it to a portal whose
+// operator is no party.
+ledger::Result<SubjectKey> asked_key(const Backend& backend, const Caller& caller, const Request& request,
+                                     std::size_t slash) {
+  const std::string& typed = request.query.at("of");
+  const std::string kind = typed.substr(0, slash), id = typed.substr(slash + 1);
+  const auto pass = crypto::fixed_from_hex<crypto::Digest>(request.query_value("pass").value_or(""));
+  const auto is_passed = [&](const SubjectKey& key) {
+    const auto subject = backend.subject(key);
+    if (!subject || !*subject || (*subject)->history.root() != *pass) return false;
+    const auto newest = backend.index().history(key, (*subject)->count() - 1, (*subject)->count());
+    if (!newest || newest->empty()) return false;
+    const auto effect = ledger::decode_effect(newest->front().effect);
+    return effect && effect->blind;
+  };
+  if (pass) {
+    if (auto key = subject_key_in_path(backend, kind, id, is_passed); key && is_passed(*key)) return key;
+  }
+  return readable_key(backend, kind, id, caller);
+}
+
 ledger::Result<Circle> circle_of(const Backend& backend, const Caller& caller, const Request& request) {
   const std::string typed = request.query.at("of");
   const std::size_t slash = typed.find('/');
   if (slash == std::string::npos || !ledger::find_kind(typed))
     return ledger::error(Code::E_REQUEST, "\"of\" must be the key of an object, such as contract/ct-…", "of");
-  CIRCULA_TRY(auto key, readable_key(backend, typed.substr(0, slash), typed.substr(slash + 1), caller));
+  CIRCULA_TRY(auto key, asked_key(backend, caller, request, slash));
   const bool is_public = visibility_of(ledger::kind_of(key)) == Visibility::public_;
   const auto other = request.query_value("with");
   if (other && (!is_public || !ledger::check_oid(*other)))
@@ -201,6 +222,7 @@ Routes reader_routes(const ContextPtr& context) {
                   [context](const Request& request) { return list_readers(context->backend, request); }),
            {{"of", "the key of a subject that the caller can read"},
             {"with", "the code of an organisation that deals with the owners of a public subject"},
+            {"pass", "the subject's history root, from a reader, if the caller cannot read it"},
             {"keys", "comma-separated public keys"},
             {"documents", "1 adds the subject's documents"}}}};
 }

@@ -24,7 +24,7 @@ using ledger::SubjectKey;
 
 struct DepartmentFigures {
   std::uint32_t entries = 0, sent = 0, received = 0, pending = 0, answered = 0, answered_late = 0,
-                refused = 0, answer_days_total = 0, answer_days_max = 0, overdue = 0;
+                unanswered = 0, refused = 0, answer_days_total = 0, answer_days_max = 0, overdue = 0;
 };
 
 // As with deadlines, the day on which the clock starts is not counted.
@@ -87,6 +87,7 @@ struct SharingTally {
     if (share.refused_at_s() != 0) ++provider.refused;
     if (share.answered_at_s() == 0) {
       if (share.status() != ledger::proto::SHARE_STATUS_ENDED) ++provider.pending;
+      if (share.answer_due_s() != 0 && share.ended_at_s() >= share.answer_due_s()) ++provider.unanswered;
       return;
     }
     ++provider.answered;
@@ -116,12 +117,13 @@ struct SharingTally {
   }
 };
 
-// The most overdue duties first, then the most late answers, then the most requests.
+// The most overdue duties first, then the most late or missing answers, then the most requests.
 Result<boost::json::array> ranked_departments(const SharingTally& tally, const Caller& caller) {
   std::vector<std::pair<std::string, DepartmentFigures>> ranked(tally.departments.begin(),
                                                                 tally.departments.end());
   std::ranges::stable_sort(ranked, std::greater(), [](const auto& row) {
-    return std::tuple(row.second.overdue, row.second.answered_late, row.second.received);
+    return std::tuple(row.second.overdue, row.second.unanswered + row.second.answered_late,
+                      row.second.received);
   });
   boost::json::array rows;
   for (const auto& [oid, figures] : ranked) {
@@ -135,6 +137,7 @@ Result<boost::json::array> ranked_departments(const SharingTally& tally, const C
                     {"pending", figures.pending},
                     {"answered", figures.answered},
                     {"answered_late", figures.answered_late},
+                    {"unanswered", figures.unanswered},
                     {"refused", figures.refused},
                     {"answer_days_total", figures.answer_days_total},
                     {"answer_days_max", figures.answer_days_max},

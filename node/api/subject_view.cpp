@@ -1,13 +1,13 @@
 #include "node/api/subject_view.h"
 
+#include "crypto/try.h"
 #include "ledger/money/frozen.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/money/payout_accounts.h"
-#include "ledger/trade/contract.pb.h"
-#include "ledger/trade/lending.pb.h"
 #include "node/api/access.h"
 #include "node/api/fields.h"
 #include "node/api/parameters.h"
+#include "node/api/standing.h"
 #include "node/api/views.h"
 
 namespace circula::node::api {
@@ -47,26 +47,6 @@ void put_freeze(json::object& view, const Backend& backend, const ledger::proto:
   }
 }
 
-// A stored status does not change when a term starts or ends, and a standalone licence stores only its early end.
-const char* licence_standing(const Backend& backend, const SubjectKey& key, const Subject& subject) {
-  namespace proto = ledger::proto;
-  proto::LicenceState licence;
-  if (proto::GrantState grant;
-      ledger::kind_of(key) == ledger::SubjectKind::kGrant && grant.ParseFromString(subject.fields)) {
-    if (grant.ended_at_s() != 0) return "terminated";
-    *licence.mutable_terms() = grant.terms();
-  } else if (licence.ParseFromString(subject.fields) &&
-             licence.status() == proto::LICENCE_STATUS_TERMINATED) {
-    return "terminated";
-  }
-  const auto now_s = static_cast<ledger::Seconds>(backend.status().ledger_time_ms / 1000);
-  const proto::LicenceTerms& terms = licence.terms();
-  if (licence.status() == proto::LICENCE_STATUS_ENDED || (terms.to_s() != 0 && terms.to_s() <= now_s))
-    return "expired";
-  return licence.status() == proto::LICENCE_STATUS_CONDITIONAL || terms.from_s() > now_s ? "upcoming"
-                                                                                         : "active";
-}
-
 }  // namespace
 
 void put_fields(json::object& view, const Backend& backend, const SubjectKey& key, const Subject& subject) {
@@ -74,20 +54,28 @@ void put_fields(json::object& view, const Backend& backend, const SubjectKey& ke
   if (const auto fields = subject_message(key, subject.fields)) {
     view["fields"] = message_view(backend, *fields, true);
   }
-  if (ledger::kind_of(key) == ledger::SubjectKind::kLicence ||
-      ledger::kind_of(key) == ledger::SubjectKind::kGrant)
-    view["standing"] = licence_standing(backend, key, subject);
+  put_standing(view, backend, key, subject);
   // Both follow from when the payout was ordered, and do not stand in it.
   ledger::proto::PayoutState payout;
   if (ledger::kind_of(key) == ledger::SubjectKind::kPayout && payout.ParseFromString(subject.fields)) {
     view["bank"] = bank_of_payout(backend, key, payout);
     view["paid_to"] = paid_to(backend, payout);
     put_freeze(view, backend, payout);
+    const json::value standing = view.contains("frozen_by") ? "frozen" : view.at("fields").at("status");
+    view["standing"] = standing;
   }
 }
 
 json::object subject_reference(const Backend& backend, const SubjectKey& key) {
   return {{"subject", key}, {"kind", key.substr(0, key.find('/'))}, {"id", display_id(backend, key)}};
+}
+
+ledger::Result<ledger::Seconds> change_time_s(const Backend& backend, const SubjectKey& key,
+                                              std::uint64_t effect) {
+  CIRCULA_TRY(const auto rows, backend.index().history(key, effect, effect + 1));
+  if (rows.empty()) return 0;
+  CIRCULA_TRY(const auto entry, backend.index().entry(rows.front().log_index));
+  return entry ? static_cast<ledger::Seconds>(block_time(backend, entry->height()) / 1000) : 0;
 }
 
 ledger::Result<void> put_last(json::object& view, const Backend& backend, const SubjectKey& key,

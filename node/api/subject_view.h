@@ -4,6 +4,7 @@
 #include <boost/json/object.hpp>
 
 #include "ledger/format/subject.h"
+#include "ledger/values/calendar.h"
 #include "node/api/backend.h"
 
 namespace circula::node::api {
@@ -13,6 +14,10 @@ namespace circula::node::api {
 // Its version, and what it is now.
 void put_fields(boost::json::object& view, const Backend& backend, const ledger::SubjectKey& key,
                 const ledger::Subject& subject);
+// The ledger time of the subject's effect with this number; 0 if it has none.
+[[nodiscard]] ledger::Result<ledger::Seconds> change_time_s(const Backend& backend,
+                                                            const ledger::SubjectKey& key,
+                                                            std::uint64_t effect);
 // Where its newest effect stands.
 [[nodiscard]] ledger::Result<void> put_last(boost::json::object& view, const Backend& backend,
                                             const ledger::SubjectKey& key, const ledger::Subject& subject);

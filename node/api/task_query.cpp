@@ -28,6 +28,11 @@ ledger::Result<TaskQuery> parse_task_query(const Backend& backend, const Caller&
       return error(Code::E_REQUEST, "\"for\" must be an organisation code", "for");
     query.actor = *actor;
   }
+  if (const auto waiter = request.query_value("waiting")) {
+    if (!ledger::check_oid(*waiter) || !query.actor.empty())
+      return error(Code::E_REQUEST, "\"waiting\" must be an organisation code, without \"for\"", "waiting");
+    query.waiter = *waiter;
+  }
   if (const auto typed = request.query_value("of")) {
     if (const std::size_t slash = typed->find('/'); slash != std::string::npos && ledger::find_kind(*typed)) {
       CIRCULA_TRY(query.object,
@@ -80,7 +85,7 @@ ledger::Result<TaskPage> read_task_page(const ledger::WriteBehind& rows,
 
 std::string next_task_page(std::string_view path, const Request& request, std::uint64_t cursor) {
   std::string next = fmt::format("{}?cursor={}", path, cursor);
-  for (const char* name : {"for", "of", "kind", "status", "limit"}) {
+  for (const char* name : {"for", "waiting", "of", "kind", "status", "limit"}) {
     if (const auto value = request.query_value(name))
       next += fmt::format("&{}={}", name, boost::urls::encode(*value, boost::urls::unreserved_chars));
   }

@@ -9,13 +9,15 @@
 namespace circula::node::api {
 
 struct TaskQuery {
-  std::string actor;
+  std::string actor, waiter;  // at most one
   ledger::SubjectKey object;
   views::Name object_name;
   std::vector<ledger::SubjectKind> kinds;
   std::size_t limit = 0;
   std::optional<std::int64_t> changed_since_s;
   std::optional<views::RelatedPlace> after;
+
+  [[nodiscard]] const std::string& party() const { return actor.empty() ? waiter : actor; }
 };
 [[nodiscard]] ledger::Result<TaskQuery> parse_task_query(const Backend& backend, const Caller& caller,
                                                          const Request& request);

@@ -3,12 +3,14 @@
 #include <algorithm>
 
 #include "crypto/try.h"
+#include "ledger/approvals/approval.pb.h"
 #include "ledger/controls/mandate.pb.h"
 #include "ledger/disputes/dispute.pb.h"
 #include "ledger/money/funds.pb.h"
 #include "ledger/trade/contract.pb.h"
 #include "node/api/restart.h"
 #include "node/api/stored_fields.h"
+#include "node/api/subject_view.h"
 #include "node/views/related_lists.h"
 
 namespace circula::node::api {
@@ -29,17 +31,6 @@ Result<ledger::SubjectKey> first_related(const Backend& backend, const ledger::W
     if (fields && matches(*fields)) return place.key;
   }
   return ledger::SubjectKey();
-}
-
-// The time of the organisation's first income, or 0.
-Result<ledger::Seconds> first_income_s(const Backend& backend, const std::string& oid,
-                                       const std::string& currency) {
-  CIRCULA_TRY(const auto first, backend.index().history(ledger::income_key(oid, currency), 0, 1));
-  if (first.empty()) return 0;
-  CIRCULA_TRY(const auto entry, backend.index().entry(first.front().log_index));
-  if (!entry) return 0;
-  CIRCULA_TRY(const auto block, backend.index().block(entry->height()));
-  return block ? static_cast<ledger::Seconds>(block->time_ms() / 1000) : 0;
 }
 
 // A ruling can recover only money that is still at the exchange.
@@ -67,7 +58,7 @@ Result<std::optional<UserMessage>> payout_wait(const Backend& backend, const Cal
 
   const ledger::Seconds until_s = payout.ordered_at_s() + kFirstPayoutWait;
   if (now_s >= until_s || payee == payout.exchange()) return std::optional<UserMessage>();
-  CIRCULA_TRY(const auto earned_s, first_income_s(backend, payee, payout.currency()));
+  CIRCULA_TRY(const auto earned_s, change_time_s(backend, ledger::income_key(payee, payout.currency()), 0));
   if (earned_s == 0 || earned_s > payout.ordered_at_s()) return std::optional<UserMessage>();
   // Withdrawing a deposit before any sale must not spare the first income the wait.
   CIRCULA_TRY(const auto earlier,
@@ -98,7 +89,40 @@ Result<bool> is_still_hosting(const Backend& backend, const ledger::WriteBehind&
   return false;
 }
 
+std::uint32_t drafted_type(const ledger::proto::ApprovalState& approval) {
+  ledger::proto::Record draft;
+  return draft.ParseFromString(approval.draft()) ? draft.type() : 0;
+}
+
 }  // namespace
+
+Result<bool> is_superseded(const Backend& backend, const ledger::WriteBehind& rows,
+                           const ledger::SubjectKey& key) {
+  using ledger::proto::ApprovalState, ledger::proto::PayoutState;
+  const ledger::SubjectKind kind = ledger::kind_of(key);
+  ledger::SubjectKey later;
+  if (const auto payout =
+          kind == ledger::SubjectKind::kPayout ? read<PayoutState>(backend, key) : std::nullopt) {
+    CIRCULA_TRY(later, first_related<PayoutState>(
+                           backend, rows, {payout->payee(), kind}, [&](const PayoutState& one) {
+                             return one.payee() == payout->payee() &&
+                                    one.ordered_at_s() >= payout->ended_at_s() &&
+                                    one.status() != ledger::proto::PAYOUT_STATUS_RETURNED;
+                           }));
+  } else if (const auto failed =
+                 kind == ledger::SubjectKind::kApproval ? read<ApprovalState>(backend, key) : std::nullopt) {
+    // The list has the newest change first.
+    CIRCULA_TRY(later, first_related<ApprovalState>(
+                           backend, rows, {failed->requester(), kind}, [&](const ApprovalState& one) {
+                             return one.draft() == failed->draft() ||
+                                    (one.requester() == failed->requester() &&
+                                     one.status() <= ledger::proto::APPROVAL_STATUS_EXECUTED &&
+                                     one.expires_at_ms() > failed->expires_at_ms() &&
+                                     drafted_type(one) == drafted_type(*failed));
+                           }));
+  }
+  return !later.empty() && later != key;
+}
 
 Result<void> hold_back_tasks(const Backend& backend, const Caller& caller, const ledger::WriteBehind& rows,
                              std::uint64_t now_ms, ledger::SubjectTasks& found) {

@@ -12,4 +12,8 @@ namespace circula::node::api {
                                                    const ledger::WriteBehind& rows, std::uint64_t now_ms,
                                                    ledger::SubjectTasks& found);
 
+// Whether a returned payout or a failed signature request has a successor, which ends its reminder.
+[[nodiscard]] ledger::Result<bool> is_superseded(const Backend& backend, const ledger::WriteBehind& rows,
+                                                 const ledger::SubjectKey& key);
+
 }  // namespace circula::node::api

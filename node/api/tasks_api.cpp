@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
+#include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/members/identity.h"
 #include "ledger/members/successors.h"
@@ -14,11 +15,14 @@
 #include "node/api/health_view.h"
 #include "node/api/parameters.h"
 #include "node/api/registrars_work.h"
+#include "node/api/reminder_view.h"
 #include "node/api/subject_view.h"
 #include "node/api/task_query.h"
 #include "node/api/task_waits.h"
 #include "node/api/views.h"
+#include "node/api/waits.h"
 #include "node/views/related_lists.h"
+#include "node/views/related_view.h"
 
 namespace circula::node::api {
 namespace {
@@ -59,6 +63,7 @@ std::set<views::Name> task_lists(const Backend& backend, const Caller& caller, c
   if (!is_public && !supervises_members(caller))
     return caller.oid().empty() ? std::set<views::Name>() : private_lists(backend, caller.oid(), kind);
   if (!query.object.empty()) return {query.object_name};
+  if (!query.waiter.empty()) return {query.waiter};
   if (query.actor.empty()) return {views::Name(views::kWithTasks)};
   const bool is_application = kind == SubjectKind::kAsset || kind == SubjectKind::kProduct;
   if (is_application && !is_of_kind(backend, query.actor, proto::ORG_KIND_REGISTRAR)) return {query.actor};
@@ -86,6 +91,10 @@ ledger::Result<std::vector<views::RelatedList>> candidate_lists(const Backend& b
     for (const views::Name& name : task_lists(backend, caller, query, kind))
       lists.push_back({name, kind, true});
   }
+  // A granted request is not open, but its provider has duties.
+  if (!query.waiter.empty() && caller.may_read({query.waiter}) &&
+      std::ranges::count(query.kinds, SubjectKind::kShare) != 0)
+    lists.push_back({query.waiter, SubjectKind::kShare});
   if (query.actor.empty() || !caller.may_read({query.actor})) return lists;
   CIRCULA_TRY(const auto kinds, kinds_with_duties(backend, rows, query));
   for (const SubjectKind kind : kinds)
@@ -99,7 +108,7 @@ ledger::Result<TaskCandidates> task_candidates(const Backend& backend, const Cal
   CIRCULA_TRY(const auto lists, candidate_lists(backend, caller, query, rows));
   CIRCULA_TRY(const auto listed,
               read_task_page(rows, lists, query, std::bind_front(&Caller::may_read_subject, &caller)));
-  const bool is_scoped = caller.is_regulator_in_part() && query.actor.empty() && query.object.empty();
+  const bool is_scoped = caller.is_regulator_in_part() && query.party().empty() && query.object.empty();
   TaskCandidates page{{}, listed.cursor};
   // The object itself bypasses the index, which lacks changes that are not final yet.
   if (!query.object.empty() && !query.after && caller.may_read_subject(query.object) &&
@@ -121,57 +130,90 @@ ledger::Result<TaskCandidates> task_candidates(const Backend& backend, const Cal
   return page;
 }
 
-boost::json::object task_view(const ledger::Task& task, std::uint64_t now_ms) {
-  boost::json::object view{{"action", task.action},
-                           {"optional", task.optional},
-                           {"overdue", task.due_ms != 0 && task.due_ms <= now_ms}};
-  view["actors"] = boost::json::array(task.actors.begin(), task.actors.end());
-  if (!task.role.empty()) view["role"] = task.role;
-  if (task.milestone != 0) view["milestone"] = task.milestone;
-  if (task.due_ms != 0) put_time(view, "due", task.due_ms);
-  if (!task.otherwise.empty()) view["otherwise"] = task.otherwise;
-  if (!task.scope.empty()) {
-    boost::json::object& scope = view["scope"].emplace_object();
-    for (const auto& [field, value] : task.scope) scope[field] = value;
+// The start of a wait is the time that the table names, or else the subject's last change.
+ledger::Result<ledger::Seconds> wait_start_s(const Backend& backend, const SubjectKey& key,
+                                             std::uint64_t version, const boost::json::object& fields,
+                                             const ledger::Task& task) {
+  const std::string& since = wait_of(task.action).since;
+  const auto* milestones = task.milestone != 0 ? fields.if_contains("milestones") : nullptr;
+  for (const auto* part :
+       {milestones != nullptr ? &milestones->at(task.milestone - 1).as_object() : &fields, &fields}) {
+    for (const std::string& text : texts_at(*part, since)) {
+      if (const auto time_s = crypto::u64_from_decimal(text); time_s && *time_s != 0)
+        return static_cast<ledger::Seconds>(*time_s);
+    }
   }
-  if (!task.permitted) view["blocked"] = refusal_view(task.permitted.error());
-  if (task.cause) view["cause"] = refusal_view(*task.cause);
-  return view;
+  return change_time_s(backend, key, since == "created" ? 0 : version - 1);
 }
 
-boost::json::object task_with_bill(const Backend& backend, const SubjectKey& key, const ledger::Task& task,
-                                   std::uint64_t now_ms) {
-  boost::json::object view = task_view(task, now_ms);
-  if (task.milestone == 0 || ledger::kind_of(key) != SubjectKind::kContract) return view;
-  if (const auto bill = read<ledger::proto::BillState>(
-          backend, ledger::bill_key(key.substr(key.find('/') + 1), task.milestone)))
-    view["bill_minor"] = std::to_string(bill->amount_minor());
-  return view;
-}
+// One entry of the response.
+class TaskSubject {
+ public:
+  TaskSubject(const Backend& backend, const TaskQuery& query, SubjectKey key, const ledger::Subject& subject,
+              std::uint64_t now_ms)
+      : backend_(backend), query_(query), key_(std::move(key)), subject_(subject), now_ms_(now_ms) {}
 
-void add_open_duties(const Caller& caller, const TaskQuery& query, const SubjectKey& key,
-                     const std::vector<ledger::Duty>& duties, std::uint64_t now_ms,
-                     boost::json::array& tasks) {
-  for (const ledger::Duty& duty : duties) {
-    if (duty.done_s != 0 || (!query.actor.empty() && duty.owed_by != query.actor) ||
-        !may_read_duty(caller, key, duty))
-      continue;
-    boost::json::object view = task_view({.action = duty.action,
-                                          .actors = {duty.owed_by},
-                                          .due_ms = ledger::ledger_ms(duty.due_s),
-                                          .otherwise = "reported_overdue",
-                                          .permitted = duty.permitted},
-                                         now_ms);
-    if (!duty.occasion.empty()) view["occasion"] = duty.occasion;
-    tasks.push_back(std::move(view));
+  // Unless the query excludes it.
+  [[nodiscard]] ledger::Result<void> add(ledger::Task task, const std::string& occasion = {}) {
+    if (!query_.actor.empty() && std::ranges::count(task.actors, query_.actor) == 0) return {};
+    const boost::json::object& fields = view().at("fields").as_object();
+    if (task.since_s == 0) {
+      CIRCULA_TRY(task.since_s, wait_start_s(backend_, key_, subject_.count(), fields, task));
+    }
+    boost::json::object row = task_view(task, fields, now_ms_);
+    if (!query_.waiter.empty() &&
+        std::ranges::count(row["waiting"].as_array(), boost::json::value(query_.waiter)) == 0)
+      return {};
+    if (!occasion.empty()) row["occasion"] = occasion;
+    if (task.milestone != 0 && ledger::kind_of(key_) == SubjectKind::kContract) {
+      if (const auto bill = read<ledger::proto::BillState>(
+              backend_, ledger::bill_key(ledger::first_id_in(key_), task.milestone)))
+        row["bill_minor"] = std::to_string(bill->amount_minor());
+    }
+    tasks_.push_back(std::move(row));
+    return {};
   }
-}
+
+  [[nodiscard]] ledger::Result<void> add(const ledger::Duty& duty) {
+    const bool is_awaited = std::ranges::count(wait_of(duty.action).waiting, "owed_to") != 0;
+    return add({.action = duty.action,
+                .actors = {duty.owed_by},
+                .due_ms = ledger::ledger_ms(duty.due_s),
+                .otherwise = "reported_overdue",
+                .permitted = duty.permitted,
+                .waiting = is_awaited ? std::vector{duty.owed_to} : std::vector<std::string>()},
+               duty.occasion);
+  }
+
+  [[nodiscard]] bool has_tasks() const { return !tasks_.empty(); }
+  [[nodiscard]] boost::json::object finished() && {
+    view()["tasks"] = std::move(tasks_);
+    return std::move(view_);
+  }
+
+ private:
+  boost::json::object& view() {
+    if (!view_.empty()) return view_;
+    view_ = subject_reference(backend_, key_);
+    put_fields(view_, backend_, key_, subject_);
+    return view_;
+  }
+
+  const Backend& backend_;
+  const TaskQuery& query_;
+  const SubjectKey key_;
+  const ledger::Subject& subject_;
+  const std::uint64_t now_ms_;
+  boost::json::object view_;
+  boost::json::array tasks_;
+};
 
 // The state does not mark recovery keys, so these tasks come from the node's health findings.
 ledger::Result<boost::json::array> recovery_tasks(const Backend& backend, const TaskQuery& query,
                                                   std::uint64_t now_ms) {
   boost::json::array subjects;
-  if (query.after || std::ranges::count(query.kinds, SubjectKind::kKey) == 0) return subjects;
+  if (query.after || !query.waiter.empty() || std::ranges::count(query.kinds, SubjectKind::kKey) == 0)
+    return subjects;
   for (const Finding& finding : backend.health().findings) {
     const auto& recovery = finding.recovery;
     if (!recovery || !recovery->is_pending(now_ms)) continue;
@@ -187,18 +229,38 @@ ledger::Result<boost::json::array> recovery_tasks(const Backend& backend, const 
     }
     CIRCULA_TRY(const auto subject, backend.subject(key));
     if (!subject) continue;
-    boost::json::object view = subject_reference(backend, key);
-    put_fields(view, backend, key, *subject);
+    TaskSubject entry(backend, query, key, *subject, now_ms);
+    CIRCULA_TRY(entry.add(std::move(task)));
+    boost::json::object view = std::move(entry).finished();
     view["id"] = recovery->public_key;
     view["recovery"] = finding_view(finding)["recovery"];
-    view["tasks"].emplace_array().push_back(task_view(task, now_ms));
     subjects.push_back(std::move(view));
   }
   return subjects;
 }
 
-// The first page of an actor also gets the subjects of its follow-ups. Few subjects need the views after the index has
-// been read, so the others are computed without holding them.
+// Those of the organisation in the query or, for one object, of the caller.
+ledger::Result<std::set<SubjectKey>> reminded_subjects(const Backend& backend, const Caller& caller,
+                                                       const TaskQuery& query,
+                                                       const ledger::WriteBehind& rows,
+                                                       std::uint64_t now_ms) {
+  const std::string& party = query.party().empty() && !query.object.empty() ? caller.oid() : query.party();
+  std::set<SubjectKey> reminded;
+  if (party.empty() || query.after || !caller.may_read({party})) return reminded;
+  CIRCULA_TRY(const auto keys, reminder_candidates(rows, party, static_cast<ledger::Seconds>(now_ms / 1000)));
+  for (const SubjectKey& key : keys) {
+    const bool is_wanted = query.kinds == views::RelatedView::kinds() ||
+                           std::ranges::count(query.kinds, ledger::kind_of(key)) != 0;
+    if (!is_wanted || (!query.object.empty() && key != query.object) || !caller.may_read_subject(key))
+      continue;
+    CIRCULA_TRY(const bool has_successor, is_superseded(backend, rows, key));
+    if (!has_successor) reminded.insert(key);
+  }
+  return reminded;
+}
+
+// The first page also gets the subjects of follow-ups and reminders. Few subjects need the views after the index has been
+// read, so the others are computed without holding them.
 ledger::Result<std::vector<ledger::SubjectTasks>> page_tasks(const Backend& backend, const Caller& caller,
                                                              const TaskQuery& query, views::HeldViews& rows,
                                                              std::uint64_t now_ms,
@@ -208,25 +270,41 @@ ledger::Result<std::vector<ledger::SubjectTasks>> page_tasks(const Backend& back
     CIRCULA_TRY(further, follow_ups(backend, rows, query, now_ms));
     std::erase_if(further, [&](const FollowUp& one) { return !caller.may_read_subject(one.subject); });
   }
-  for (const FollowUp& one : further) {
-    if (std::ranges::count(keys, one.subject) == 0) keys.push_back(one.subject);
-  }
+  CIRCULA_TRY(const auto reminded, reminded_subjects(backend, caller, query, rows, now_ms));
+  std::set<SubjectKey> added = reminded;
+  for (const FollowUp& one : further) added.insert(one.subject);
+  for (const SubjectKey& key : keys) added.erase(key);
+  keys.insert(keys.end(), added.begin(), added.end());
   const bool can_wait = std::ranges::any_of(keys, [](const SubjectKey& key) {
     return ledger::kind_of(key) == SubjectKind::kPayout || ledger::kind_of(key) == SubjectKind::kMandate;
   });
   if (!can_wait) rows.release();
   CIRCULA_TRY(auto found, ledger::find_tasks(backend.genesis(), backend.reader(), now_ms, keys,
                                              query.actor.empty() ? caller.oid() : query.actor));
-  if (can_wait) {
-    for (ledger::SubjectTasks& one : found) {
+  for (auto key = keys.begin(); ledger::SubjectTasks & one : found) {
+    // Their own page lists these.
+    if (added.contains(*key)) {
+      one.tasks.clear();
+      one.duties.clear();
+    }
+    if (can_wait) {
       CIRCULA_TRY(hold_back_tasks(backend, caller, rows, now_ms, one));
     }
-    rows.release();
+    if (reminded.contains(*key++)) std::ranges::move(one.reminders, std::back_inserter(one.tasks));
   }
+  if (can_wait) rows.release();
   for (FollowUp& one : further)
     found[static_cast<std::size_t>(std::ranges::find(keys, one.subject) - keys.begin())].tasks.push_back(
         std::move(one.task));
   return found;
+}
+
+// Every party of a dispute is told who acts next.
+bool lists_duty(const Caller& caller, const TaskQuery& query, const SubjectKey& key,
+                const ledger::Duty& duty) {
+  if (duty.done_s != 0) return false;
+  if (ledger::kind_of(key) == SubjectKind::kDispute) return !query.party().empty() || !query.object.empty();
+  return (key == query.object || !query.party().empty()) && may_read_duty(caller, key, duty);
 }
 
 Answer list_tasks(const Backend& backend, const Request& request, views::HeldViews& rows) {
@@ -234,25 +312,23 @@ Answer list_tasks(const Backend& backend, const Request& request, views::HeldVie
   CIRCULA_TRY(const auto query, parse_task_query(backend, caller, request));
   CIRCULA_TRY(auto page, task_candidates(backend, caller, query, rows));
   const std::uint64_t now_ms = backend.status().ledger_time_ms;
-  CIRCULA_TRY(const auto found, page_tasks(backend, caller, query, rows, now_ms, page.keys));
+  CIRCULA_TRY(auto found, page_tasks(backend, caller, query, rows, now_ms, page.keys));
   boost::json::object answer;
   put_time(answer, "ledger_time", now_ms);
   CIRCULA_TRY(auto subjects, recovery_tasks(backend, query, now_ms));
   for (std::size_t at = 0; at < found.size(); ++at) {
+    const SubjectKey& key = page.keys[at];
     if (found[at].has_faulted) answer["incomplete"] = true;
-    boost::json::array tasks;
-    for (const ledger::Task& task : found[at].tasks) {
-      if (query.actor.empty() || std::ranges::count(task.actors, query.actor) != 0)
-        tasks.push_back(task_with_bill(backend, page.keys[at], task, now_ms));
+    TaskSubject entry(backend, query, key, found[at].subject, now_ms);
+    for (ledger::Task& task : found[at].tasks) {
+      CIRCULA_TRY(entry.add(std::move(task)));
     }
-    const bool is_object = page.keys[at] == query.object;
-    if (is_object || !query.actor.empty())
-      add_open_duties(caller, query, page.keys[at], found[at].duties, now_ms, tasks);
-    if (tasks.empty() && !(is_object && page.is_object_open)) continue;
-    boost::json::object view = subject_reference(backend, page.keys[at]);
-    put_fields(view, backend, page.keys[at], found[at].subject);
-    view["tasks"] = std::move(tasks);
-    subjects.push_back(std::move(view));
+    for (const ledger::Duty& duty : found[at].duties) {
+      if (!lists_duty(caller, query, key, duty)) continue;
+      CIRCULA_TRY(entry.add(duty));
+    }
+    if (entry.has_tasks() || (key == query.object && page.is_object_open))
+      subjects.push_back(std::move(entry).finished());
   }
   answer["subjects"] = std::move(subjects);
   if (page.cursor) answer["next"] = next_task_page("/v1/tasks", request, *page.cursor);
@@ -269,6 +345,7 @@ Routes task_routes(const ContextPtr& context) {
        {"listTasks", "List pending actions with their actors and deadlines", "Tasks"},
        when_followed(context, std::bind_front(list_tasks, std::cref(context->backend)), ReadQueue::kTasks),
        {{"for", "the code of the organisation that can act"},
+        {"waiting", "the code of the organisation that waits for another's action"},
         {"of", "the key of an object; includes the subjects that refer to it"},
         {"kind", "comma-separated subject kinds"},
         {"changed_since",

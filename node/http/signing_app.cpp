@@ -19,7 +19,7 @@ Response app_preflight_response() {
   response.headers = {
       {"Access-Control-Allow-Methods", "GET,POST,DELETE"},
       {"Access-Control-Allow-Headers",
-       "Authorization,Circula-Chain,Circula-File-Name,Circula-Salt,Content-Type,Ledger-Min-Seq"},
+       "Authorization,Circula-Chain,Circula-File-Name,Circula-Pass,Circula-Salt,Content-Type,Ledger-Min-Seq"},
       {"Access-Control-Max-Age", "7200"}};
   return response;
 }

@@ -2,6 +2,7 @@
 #include "ledger/assets/operated.pb.h"
 #include "ledger/assets/product.pb.h"
 #include "ledger/assets/rights.pb.h"
+#include "ledger/members/terms.pb.h"
 #include "node/imports/listing_rows.h"
 #include "node/imports/titles.h"
 
@@ -117,6 +118,9 @@ void plan_product(Row& row) {
   // An exchange that prepares a file for its sellers needs to see their problems.
   if (!id && (is_own || (only_describes(row) && row.exchange_of(owner) == row.request.caller)))
     plan_new_product(row, owner);
+  if (!id &&
+      row.read<proto::Terms>(ledger::config_key("terms")).value_or(proto::Terms()).compliance_required())
+    row.note({"", "assessment"});
   if (!id && !is_own) {
     row.plan.step.reset();
     row.wait("owner");

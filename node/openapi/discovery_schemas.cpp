@@ -27,8 +27,8 @@ Schema unused_schema() {
 
 Schema sharing_report_schema() {
   Members figures;
-  for (const char* name : {"entries", "sent", "received", "pending", "answered", "answered_late", "refused",
-                           "answer_days_total", "answer_days_max", "overdue"})
+  for (const char* name : {"entries", "sent", "received", "pending", "answered", "answered_late",
+                           "unanswered", "refused", "answer_days_total", "answer_days_max", "overdue"})
     figures.push_back({name, number()});
   return object("Government sharing by department",
                 {time("ledger_time"), may_have("incomplete", flag()),

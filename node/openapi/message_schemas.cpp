@@ -143,6 +143,14 @@ std::vector<Schema> alternatives_of(const ledger::SubjectKindRow& kind) {
   if (rows.size() == 1) common.push_back({"fields", named(rows[0].fields()->name()), false});
   if (kind.kind == ledger::SubjectKind::kLicence || kind.kind == ledger::SubjectKind::kGrant)
     common.push_back({"standing", word_of({"upcoming", "active", "expired", "terminated"}), false});
+  using enum ledger::SubjectKind;
+  if (kind.kind == kOrder || kind.kind == kContract || kind.kind == kListing || kind.kind == kShare ||
+      kind.kind == kPayout)
+    common.push_back({"standing", text(), false});
+  if (kind.kind == kContract) common.push_back({"deal", named("Deal"), false});
+  if (kind.kind == kShare)
+    common.insert(common.end(),
+                  {{"due", text(), false}, {"due_ms", decimal(), false}, {"overdue", flag(), false}});
   if (kind.kind == ledger::SubjectKind::kPayout) {
     common.push_back({"bank", text(), false});
     common.push_back({"paid_to", named("PaidTo"), false});

@@ -6,6 +6,7 @@
 //   'b' || ...  cards of listings and catalogue entries (cards.h)
 //   'c'         the cursor: how far it has read, in which chain, for which views
 //   'd' || ...  totals of deals (deal_totals.h)
+//   'e' || ...  subjects that end or have stalled (node/api/reminder_view.h)
 //   'f' || ...  tasks that follow from past changes (node/api/follow_up_view.h)
 //   'h' || ...  former holdings (disposals_view.h)
 //   'm' || ...  the market in monthly figures (market_rows.h)

@@ -80,9 +80,7 @@ Result<bool> Subscriptions::includes(NodeClient& client, const Deal& deal, const
   return is_monthly_[folder.id] = is_monthly;
 }
 
-ledger::Seconds period_end(const Deal& deal, std::uint32_t n) {
-  return deal.milestone(n)->due_s() - cure_seconds(deal);
-}
+ledger::Seconds period_end(const Deal& deal, std::uint32_t n) { return ledger::period_end(deal.contract, n); }
 
 std::uint32_t last_revision_of_period(const Deal& deal, const folders::Chain& chain, std::uint32_t n) {
   std::uint32_t covered = delivered_revision(deal, chain, 1);

@@ -99,7 +99,8 @@ TEST_F(TradeTasks, lead_from_order_to_payout) {
                                   : "";
   EXPECT_EQ(after(chain.reject_spec("buyer", id, 1)), "deliver_again(provider) redelivery_closed" + dispute);
   EXPECT_EQ(after(chain.complete_spec("provider", id, 1)), "accept(buyer) delivery_accepted");
-  EXPECT_EQ(after(chain.accept_spec("buyer", id, 1)), "settle(exchange) seller_may_settle");
+  EXPECT_EQ(after(chain.accept_spec("buyer", id, 1)),
+            "settle(exchange) seller_may_settle; send_invoice(provider)");
   EXPECT_EQ(after(chain.exchange_settle_spec("exchange", id, 1, 1'000)), "");
   const ShortId payout = chain.order_payout("provider", 100);
   key = payout_key(payout);
@@ -140,7 +141,7 @@ TEST_F(TradeTasks, missing_hold_lets_either_party_terminate) {
 TEST_F(TradeTasks, late_delivery_lets_only_the_buyer_terminate) {
   hold();
   EXPECT_EQ(after_deadline(terminate("buyer")), "deliver(provider) buyer_may_terminate; end(buyer)");
-  EXPECT_TRUE(tasks().back().optional) << "the hold expires by itself";
+  EXPECT_FALSE(tasks().back().optional) << "its money is on hold";
   EXPECT_EQ(chain.submit_name(terminate("provider")), "E_POLICY");
   EXPECT_EQ(after(terminate("buyer")), "");
 }
@@ -161,7 +162,8 @@ TEST_F(TradeTasks, deemed_acceptance_and_a_late_exchange_let_the_seller_settle) 
   hold();
   chain.deliver("provider", id, 1);
   chain.set_time_ms(tasks().at(0).due_ms);
-  EXPECT_EQ(pending(), "settle(exchange) seller_may_settle") << "before deadline processing";
+  EXPECT_EQ(pending(), "settle(exchange) seller_may_settle; send_invoice(provider)")
+      << "before deadline processing";
   process_deadlines();
   EXPECT_TRUE(chain.milestone(id, 1).deemed());
   const RecordSpec settle = chain.exchange_settle_spec("provider", id, 1, 1'000);

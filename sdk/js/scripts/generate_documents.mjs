@@ -26,14 +26,27 @@ const shared = ["rights", "subjects", "terms", "task_actions", "task_outcomes", 
 /** @param {(list: string) => boolean} isWanted */
 const lists = (isWanted) =>
   [en, zh].map((all) => Object.fromEntries(Object.entries(all).filter(([list]) => isWanted(list))));
-const [enTerms, zhTerms] = lists((list) => shared.includes(list));
+const [enTerms, zhTerms] = lists((list) => shared.includes(list) && !list.startsWith("task_"));
+const [enTasks, zhTasks] = lists((list) => list.startsWith("task_"));
 const isStory = (/** @type {string} */ list) => list.startsWith("story_");
 const [enStory, zhStory] = lists(isStory);
 const [enWords, zhWords] = lists((list) => !shared.includes(list) && !isStory(list) && list !== "standards");
 /** @param {unknown} value */
 const written = (value) => JSON.stringify(value, undefined, 2);
 
-writeModule("terms", `export const ledgerTerms = ${written({ en: enTerms, zh: zhTerms })} as const;`);
+// In two parts, because most pages need only the first.
+writeModule("basic_terms", `export const basicTerms = ${written({ en: enTerms, zh: zhTerms })} as const;`);
+writeModule("task_terms", `export const taskTerms = ${written({ en: enTasks, zh: zhTasks })} as const;`);
+writeModule(
+  "terms",
+  `import { basicTerms } from "./basic_terms.ts";
+import { taskTerms } from "./task_terms.ts";
+
+export const ledgerTerms = {
+  en: { ...basicTerms.en, ...taskTerms.en },
+  zh: { ...basicTerms.zh, ...taskTerms.zh },
+} as const;`,
+);
 writeModule("story_words", `export const storyWords = ${written({ en: enStory, zh: zhStory })} as const;`);
 writeModule(
   "standards",
@@ -48,13 +61,13 @@ export const style = ${JSON.stringify(read("definitions/documents/style.css"))};
 );
 writeModule(
   "documents",
-  `import { ledgerTerms } from "./terms.ts";
+  `import { basicTerms } from "./basic_terms.ts";
 
 export const words = {
   coded: ${written(coded)},
   ends: ${written(ends)},
-  en: { ...ledgerTerms.en, ...${written(enWords)} },
-  zh: { ...ledgerTerms.zh, ...${written(zhWords)} },
+  en: { ...basicTerms.en, ...${written(enWords)} },
+  zh: { ...basicTerms.zh, ...${written(zhWords)} },
 } as const;`,
 );
 writeModule(

@@ -117,9 +117,66 @@ TEST_F(TasksApi, pass_to_the_successor_of_a_registrar) {
   EXPECT_EQ(requests_of("registrar-3"), "");
 }
 
+TEST_F(TasksApi, tell_the_waiting_party_since_when_and_who_takes_over) {
+  const std::string buyers = "waiting=" + chain.oid("buyer");
+  EXPECT_EQ(actions(buyers, "buyer"), "pay answer_order ");
+  EXPECT_EQ(actions("waiting=" + chain.oid("provider"), "provider"), "accept_application hold ");
+  EXPECT_EQ(actions(buyers, "merchant"), "");
+  const auto payout_task = [&] {
+    return get("/v1/tasks?kind=payout&" + buyers, "buyer")
+        .json()
+        .at("subjects")
+        .at(0)
+        .at("tasks")
+        .at(0)
+        .as_object();
+  };
+  const std::uint64_t placed_ms = chain.time_ms();
+  EXPECT_FALSE(payout_task().at("late").as_bool());
+  chain.advance_ms(3 * ledger::testing::kDayMs);
+  chain.fund("buyer", 1);
+  backend.finalise();
+  const auto task = payout_task();
+  EXPECT_EQ(testing::text(task, "since_ms"), std::to_string(placed_ms));
+  EXPECT_TRUE(task.at("late").as_bool());
+  EXPECT_EQ(testing::text(task, "escalates_to"), chain.oid("exchange"));
+}
+
+TEST_F(TasksApi, remind_of_a_returned_payout_until_the_next_request) {
+  chain.fund("merchant", 100);
+  chain.must(chain.returned_spec(chain.order_payout("merchant", 100), "returned"));
+  backend.finalise();
+  EXPECT_EQ(own("merchant"), "order_payout_again ");
+  EXPECT_EQ(actions("for=" + chain.oid("merchant"), "buyer"), "");
+  (void)chain.order_payout("merchant", 100);
+  backend.finalise();
+  EXPECT_EQ(own("merchant"), "");
+}
+
+TEST_F(TasksApi, a_deal_has_its_standing_and_its_price_after_a_refund) {
+  const ledger::ShortId id = ledger::first_id_in(contract_);
+  const auto standing = [this] {
+    backend.finalise();
+    const auto view = get("/v1/subjects/" + contract_, "buyer").json();
+    return testing::text(view, "standing") + " " + testing::text(view.at("deal").as_object(), "net_minor");
+  };
+  EXPECT_EQ(standing(), "signed 1000");
+  chain.fund("buyer", 1'000);
+  chain.must(chain.hold_spec("buyer", id, 1, 1'000));
+  chain.must(chain.start_spec("provider", id, 1));
+  chain.must(chain.complete_spec("provider", id, 1));
+  chain.must(chain.reject_spec("buyer", id, 1));
+  EXPECT_EQ(standing(), "redelivering 1000");
+  chain.must(chain.complete_spec("provider", id, 1));
+  chain.must(chain.accept_spec("buyer", id, 1));
+  const ledger::ShortId sale = chain.made_by(chain.exchange_settle_spec("exchange", id, 1, 1'000));
+  chain.must(chain.exchange_refund_spec("provider", sale, 400));
+  EXPECT_EQ(standing(), "settled 600");
+}
+
 TEST_F(TasksApi, rejects_invalid_parameters) {
   for (const std::string query :
-       {"for=nobody", "of=", "of=contract", "of=config/voters", "kind=x", "limit=1001"})
+       {"for=nobody", "waiting=nobody", "of=", "of=contract", "of=config/voters", "kind=x", "limit=1001"})
     EXPECT_EQ(get("/v1/tasks?" + query).code(), "E_REQUEST") << query;
   EXPECT_EQ(get("/v1/tasks?cursor=x").code(), "E_CURSOR");
 }

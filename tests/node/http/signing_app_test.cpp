@@ -76,7 +76,8 @@ TEST_F(SigningAppTest, returns_a_cacheable_preflight_for_any_path) {
     EXPECT_EQ(got.status, 204);
     EXPECT_EQ(got.headers.at(kAllowOrigin), "null");
     EXPECT_EQ(got.headers.at("access-control-allow-headers"),
-              "Authorization,Circula-Chain,Circula-File-Name,Circula-Salt,Content-Type,Ledger-Min-Seq");
+              "Authorization,Circula-Chain,Circula-File-Name,Circula-Pass,Circula-Salt,Content-Type,Ledger-"
+              "Min-Seq");
     EXPECT_EQ(got.headers.at("access-control-max-age"), "7200");
     EXPECT_FALSE(got.headers.contains("access-control-allow-credentials"));
   }

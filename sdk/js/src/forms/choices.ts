@@ -1,5 +1,5 @@
 // Labels of enum values. Separate from fields.ts, so that a page can use them without loading all field labels.
-import { ledgerTerms } from "../generated/terms.ts";
+import { basicTerms } from "../generated/basic_terms.ts";
 import type { DocumentLanguage } from "../values/words.ts";
 import type { EnumType } from "../wire/message.ts";
 
@@ -15,7 +15,7 @@ const labels: Record<DocumentLanguage, Readonly<Record<string, string>>> = {
     federated: "federated learning",
   },
   zh: {
-    ...ledgerTerms.zh.terms,
+    ...basicTerms.zh.terms,
     ...schemes,
     acceptance: "验收",
     description: "说明",

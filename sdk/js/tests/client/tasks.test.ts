@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
+import waits from "../../../../definitions/waits.json" with { type: "json" };
 import { ledgerTerms, listDuties, listTasks } from "../../src/index.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -31,12 +32,13 @@ test.each([
   ["otherwise", "task_outcomes"],
 ] as const)("each value of Task::%s has a label in both languages", (field, list) => {
   const root = new URL("../../../../", import.meta.url);
-  const source = ["ledger/", "node/api/"]
+  const source = ["ledger/", "node/api/", "services/portal/"]
     .flatMap((folder) => readdirSync(new URL(folder, root), { recursive: true }).map((file) => folder + file))
     .filter((file) => /\.(h|cpp)$/.test(file))
     .map((file) => readFileSync(new URL(file, root), "utf8"))
     .join("");
   const assignments = source.match(new RegExp(`\\.${field} =(\\([^?;]*\\)|[^,;}])*`, "g"));
   const codes = new Set(assignments?.join().match(/(?<=")\w+(?=")/g));
+  if (field === "otherwise") for (const { meanwhile } of Object.values(waits)) codes.add(meanwhile);
   for (const terms of Object.values(ledgerTerms)) expect(new Set(Object.keys(terms[list]))).toEqual(codes);
 });

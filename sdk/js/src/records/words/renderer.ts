@@ -3,6 +3,7 @@ import { toHex } from "../../crypto/bytes.ts";
 import { orUndefined } from "../../crypto/fault.ts";
 import { recordTypes } from "../../generated/messages.ts";
 import { catalogue, type Entry } from "../../generated/summaries.ts";
+import { taskTerms } from "../../generated/task_terms.ts";
 import { currencyDecimals } from "../../generated/values.ts";
 import { amountText } from "../../values/amount.ts";
 import { objectText, parseObjectId } from "../../values/object_id.ts";
@@ -76,14 +77,7 @@ function passes(value: Value, path: string, test: string): boolean {
 }
 
 /** The lists of words.json that are formats. */
-const labelLists = [
-  "purposes",
-  "categories",
-  "accounts",
-  "subjects",
-  "task_actions",
-  "task_outcomes",
-] as const;
+const labelLists = ["purposes", "categories", "accounts", "subjects"] as const;
 
 const shortId = (id: string) => id.slice(0, 9);
 const [year2000, year10000] = [946_684_800n, 253_402_271_999n];
@@ -169,6 +163,10 @@ export class Renderer {
     };
     const list = labelLists.find((known) => known === name);
     if (list) return wordOr(this.#language, list, text, this.#code(text));
+    if (name === "task_actions" || name === "task_outcomes") {
+      const labels: Readonly<Record<string, string>> = taskTerms[this.#language][name];
+      return (Object.hasOwn(labels, text) && labels[text]) || this.#code(text);
+    }
     return formats[name]?.() ?? this.phrase(name, value);
   }
 

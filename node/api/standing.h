@@ -1,0 +1,15 @@
+// The state of a deal, licence, listing or sharing request now, which its stored status does not tell: that changes neither
+// when a term ends, nor with a dispute, a refund or a price cap. Clients render it (docs/reference/api.md, "Subjects").
+#pragma once
+
+#include <boost/json/object.hpp>
+
+#include "node/api/backend.h"
+
+namespace circula::node::api {
+
+// Adds `standing` and, for a contract, `deal`. REQUIRES: the view has the subject's `fields`.
+void put_standing(boost::json::object& view, const Backend& backend, const ledger::SubjectKey& key,
+                  const ledger::Subject& subject);
+
+}  // namespace circula::node::api
