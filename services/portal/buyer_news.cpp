@@ -23,26 +23,36 @@ Result<std::vector<std::string>> titles_named_by(Nodes& nodes, api::RegFreeze fr
   return data ? data->fields().assets() : std::vector<std::string>();
 }
 
+// Repeating the request would only hold up all later notices.
+bool is_lasting(const Error& failure) {
+  constexpr Code kLasting[] = {Code::E_REQUEST, Code::E_NOT_PARTY, Code::E_NOT_FOUND};
+  return std::ranges::count(kLasting, failure.code) != 0;
+}
+
 Result<void> add_news(Nodes& nodes, api::Change change, News& news) {
   if (change.kind() == "reg_order") {
     const auto order = change.value<api::RegOrderState>();
     CIRCULA_TRY(const auto titles, titles_named_by(nodes, order.freeze()));
     CIRCULA_TRY(const auto licensees, licensees_under(nodes, titles, order.freeze().with_products()));
     for (const std::string& oid : licensees) news.emplace_back(oid, freeze_notice(order.lifted_at_s() != 0));
+    std::set<std::string> owners{order.freeze().organisation(), order.freeze().account().oid()};
+    for (const std::string& title : titles) {
+      const auto right = api::as<api::RightSubject>(nodes.get("/v1/subjects/right/" + title + "/H"));
+      if (!right && !is_lasting(right.error())) return right.error();
+      for (const auto& holder : right ? right->fields().holders() : decltype(right->fields().holders())())
+        owners.insert(holder.oid());
+    }
+    for (const std::string& oid : owners)
+      news.emplace_back(oid, own_freeze_notice(change.id(), order.lifted_at_s() != 0));
   } else if (change.effect().type() == ledger::kEffectMilestoneSettled) {
     const auto contract = change.value<api::ContractState>();
     const auto settlement = change.effect().fields<api::MilestoneSettled>();
     if (contract.exchange().empty() || !settlement.has_settled_minor()) return {};  // a zero may be omitted
     CIRCULA_TRY(const auto settled_minor, settlement.settled_minor());
-    if (settled_minor != 0) news.emplace_back(contract.buyer(), invoice_notice(change.id()));
+    if (settled_minor != 0)
+      news.emplace_back(contract.buyer(), invoice_notice(change.id(), contract.order()));
   }
   return {};
-}
-
-// Repeating the request would only hold up all later notices.
-bool is_lasting(const Error& failure) {
-  constexpr Code kLasting[] = {Code::E_REQUEST, Code::E_NOT_PARTY, Code::E_NOT_FOUND};
-  return std::ranges::count(kLasting, failure.code) != 0;
 }
 
 }  // namespace
@@ -90,6 +100,11 @@ Result<bool> announce_news(Site& site, Nodes& nodes) {
   }
   CIRCULA_TRY(site.store.write([&](Sql& sql) -> Result<void> {
     for (const auto& [oid, notice] : news) notify(sql, oid, notice);
+    for (const api::Change& change : page.changes()) {
+      if (change.kind() == "deposit")
+        sql.run("DELETE FROM asked WHERE asker = ? AND action = 'credit_transfer'",
+                change.value<api::DepositState>().oid());
+    }
     sql.run("UPDATE feed SET position = ?", after);
     return {};
   }));

@@ -83,6 +83,12 @@ Result<Readers> Call::readers(const std::string& subject, const std::string& wit
   std::string target = fmt::format("/v1/readers?of={}&keys={}", percent_encoded(subject), caller.key);
   if (!with.empty()) target += "&with=" + percent_encoded(with);
   if (with_documents) target += "&documents=1";
+  // The operator may be no party.
+  if (const auto pass = request.headers.find("circula-pass");
+      pass != request.headers.end() && !caller.oid.empty()) {
+    CIRCULA_TRY(check_hex(pass->second, 32, "Circula-Pass"));
+    target += "&pass=" + pass->second;
+  }
   const auto answer = api::as<api::Readers>(site.nodes.get_or_recent(target));
   if (!answer && answer.error().code != Code::E_NOT_PARTY) return answer.error();
   std::string access = "none";

@@ -158,9 +158,12 @@ Answer list_documents(const Call& call) {
       boost::json::object view = document_view(sql, reference.digest, found.upload);
       if (found.is_restricted) view["status"] = "restricted";
       if (!reference.field.empty()) view["field"] = reference.field;
-      if (view["status"] == "missing" && call.caller.can_write &&
-          std::ranges::count(reference.owners, call.caller.oid) != 0)
-        view["can_upload"] = true;
+      if (view["status"] == "missing" && call.caller.can_write) {
+        if (std::ranges::count(reference.owners, call.caller.oid) != 0)
+          view["can_upload"] = true;
+        else if (!references.is_outsider && !reference.field.empty() && !reference.owners.empty())
+          view["can_ask"] = true;
+      }
       views.push_back(std::move(view));
     }
     for (const std::string& digest : digests) {

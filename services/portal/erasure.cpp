@@ -86,7 +86,7 @@ int erase_organisation(Sql& sql, const std::string& oid) {
   for (const char* statement :
        {"DELETE FROM key_names WHERE oid = ?", "DELETE FROM recipients WHERE party = ?",
         "DELETE FROM listed_threads WHERE party = ?", "DELETE FROM invoice_details WHERE oid = ?",
-        "DELETE FROM lost_records WHERE oid = ?"})
+        "DELETE FROM lost_records WHERE oid = ?", "DELETE FROM asked WHERE asker = ?"})
     rows += sql.run(statement, oid);
   sql.run("DELETE FROM recipients WHERE party = ?", owner_of_removed_channels(oid));
   sql.run("INSERT OR IGNORE INTO erasing SELECT owner, digest, owner FROM uploads WHERE owner = ?", oid);

@@ -2,7 +2,6 @@
 
 #include <boost/json.hpp>
 
-#include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
 #include "client/text/document_text.h"
 #include "ledger/values/calendar.h"
@@ -11,44 +10,6 @@
 
 namespace circula::cli::portal {
 namespace {
-
-// As taskAddress() of the web UI.
-std::string task_link(const std::string& id, api::Task task) {
-  if (id.starts_with("ap-")) return "#/inbox/" + id;
-  std::string part = task.has_milestone() ? std::to_string(task.milestone()) : task.occasion();
-  if (part.empty()) {
-    const auto scope = task.scope();
-    for (const auto& field : scope.json()) part += (part.empty() ? "" : ".") + text_at(scope, field.key());
-  }
-  return fmt::format("#/tasks/{}/{}{}", percent_encoded(id), percent_encoded(task.action()),
-                     part.empty() ? "" : "/" + percent_encoded(part));
-}
-
-// Enough of an id to tell objects apart.
-std::string brief_id(const std::string& id) { return id.substr(0, 9); }
-
-std::string task_text(const std::string& id, api::Task task, bool is_reminder) {
-  const std::string action = word(output_language(), "task_actions", task.action());
-  std::string text = is_reminder ? tr("Reminder: {} ({})", action, brief_id(id))
-                                 : tr("To do: {} ({})", action, brief_id(id));
-  // All three parties have this task before any contract exists.
-  if (task.action() == "sign_contract")
-    text +=
-        "\n" + tr("One party drafts it, normally the seller. The others then receive a signature request.");
-  if (task.action() == "accept") text += "\n" + tr("Download or try the data first, and check it.");
-  if (task.action() == "deliver")
-    text += "\n" + tr("If the product is delivered automatically, no action is needed.");
-  if (task.action() == "review_policy")
-    text += "\n" + tr("If you agree with the change, no action is needed. Joining on a site causes one, "
-                      "which protects your payouts.");
-  const std::uint64_t due_ms = task.due_ms();
-  if (due_ms == 0) return text;
-  const std::string otherwise = task.otherwise();
-  return text + "\n" +
-         (otherwise.empty() ? tr("Due before {} (UTC+8).", minute_text(due_ms))
-                            : tr("Due before {} (UTC+8). Otherwise {}.", minute_text(due_ms),
-                                 word(output_language(), "task_outcomes", otherwise)));
-}
 
 std::string message_text(const std::string& thread) {
   if (thread.starts_with("request.")) return tr("New message about a request for data");
@@ -60,10 +21,6 @@ std::string message_text(const std::string& thread) {
 }
 
 }  // namespace
-
-Notice task_notice(const std::string& id, api::Task task, bool is_reminder) {
-  return {[=] { return task_text(id, task, is_reminder); }, task_link(id, task), !is_reminder};
-}
 
 Notice message_notice(const std::string& thread, bool is_for_applicant) {
   if (is_for_applicant) return {[] { return tr("New message about your application"); }, "#/join"};
@@ -79,8 +36,8 @@ Notice application_notice(const std::string& id, std::string_view kind) {
           "#/applications/" + id, true};
 }
 
-Notice invoice_notice(const std::string& contract) {
-  return {[=] { return tr("An invoice for your purchase is ready ({})", brief_id(contract)); },
+Notice invoice_notice(const std::string& contract, const std::string& order) {
+  return {[=] { return tr("An invoice for your purchase is ready ({})", brief_id(order)); },
           "#/deal/" + percent_encoded(contract)};
 }
 
@@ -91,6 +48,14 @@ Notice freeze_notice(bool is_lifted) {
                                    tr("Downloads and API calls are refused until the freeze is lifted.");
           },
           "#/purchases"};
+}
+
+Notice own_freeze_notice(const std::string& order, bool is_lifted) {
+  return {[=] {
+            return is_lifted ? tr("A regulator has lifted a freeze on your data or money")
+                             : tr("A regulator has frozen your data or money");
+          },
+          "#/regulatory-orders/" + percent_encoded(order)};
 }
 
 Notice decision_notice(bool is_approved, bool is_on_site) {

@@ -21,12 +21,14 @@ struct Notice {
   bool is_deferrable = false;         // left to the daily summary, if the party prefers that
 };
 
-// `task` is as the node reports it, and `id` is its subject's.
-[[nodiscard]] Notice task_notice(const std::string& id, api::Task task, bool is_reminder);
+// Enough of an id to tell objects apart. That of a purchase order is its order number.
+[[nodiscard]] inline std::string brief_id(const std::string& id) { return id.substr(0, 9); }
+
 [[nodiscard]] Notice message_notice(const std::string& thread, bool is_for_applicant);
 [[nodiscard]] Notice application_notice(const std::string& id, std::string_view kind);
-[[nodiscard]] Notice invoice_notice(const std::string& contract);
+[[nodiscard]] Notice invoice_notice(const std::string& contract, const std::string& order);
 [[nodiscard]] Notice freeze_notice(bool is_lifted);
+[[nodiscard]] Notice own_freeze_notice(const std::string& order, bool is_lifted);
 [[nodiscard]] Notice decision_notice(bool is_approved, bool is_on_site = false);
 
 // To all of the party's channels, or only to `channel`.

@@ -83,6 +83,15 @@ INSERT INTO audiences
     UNION SELECT operator FROM portal))
   FROM messages message WHERE NOT EXISTS (SELECT 1 FROM audiences WHERE thread = message.thread AND seq = message.seq);
 
+-- The ledger's height at the last message about a title.
+CREATE TABLE IF NOT EXISTS requested_heights (thread TEXT PRIMARY KEY, height INTEGER NOT NULL) STRICT, WITHOUT ROWID;
+
+-- What members have asked others to do. `object` is a document's subject, or empty.
+CREATE TABLE IF NOT EXISTS asked (
+  action TEXT, object TEXT, digest TEXT, asker TEXT, actor TEXT, since_ms INTEGER NOT NULL,
+  PRIMARY KEY (asker, action, object, digest, actor)) STRICT, WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS asked_of_actor ON asked (actor);
+
 -- Notices that were part of a refused message. Each is now sent alone.
 CREATE TABLE IF NOT EXISTS refused_notices (
   id INTEGER PRIMARY KEY REFERENCES notices ON DELETE CASCADE,

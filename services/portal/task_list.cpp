@@ -9,32 +9,41 @@
 #include "client/nodes/subject_path.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
-#include "services/portal/notices.h"
+#include "ledger/values/organisation_code.h"
+#include "node/api/waits.h"
 
 namespace circula::cli::portal {
 namespace {
 
 constexpr int kHeadPage = 100, kSweepPage = 500;
-constexpr std::string_view kDutyPrefix = "duty:";
+constexpr std::string_view kDutyPrefix = "duty:", kReminderPrefix = "reminder:";
 constexpr std::string_view kTaskRoles[] = {"registrar", "regulator"};
 
-// A task with another deadline is a new one.
-std::string task_name(api::Task task) {
-  return fmt::format("{}/{}/{}/{}/{}", task.action(), task.milestone(), task.occasion(),
-                     boost::json::serialize(task.scope().json()), task.due_ms());
-}
-
-bool is_announced(api::Task task) { return !task.optional() || task.has_due_ms(); }
+bool is_announced(api::Task task) { return !task.upcoming() && (!task.optional() || task.has_due_ms()); }
 
 std::int64_t fingerprint_of(const boost::json::array& tasks, TaskList::Candidates& candidates) {
   crypto::Sha256 hash;
   for (const api::Task task : tasks) {
     hash.update(task_name(task)).update(boost::json::serialize(boost::json::value_from(task.actors())));
+    for (const std::string& oid : task.waiting()) hash.update(oid);
     for (const std::string& oid : candidates[task.role()]) hash.update(oid);
   }
   std::int64_t fingerprint = 0;
   std::memcpy(&fingerprint, hash.finish().view().data(), sizeof fingerprint);
   return fingerprint;
+}
+
+boost::json::object duty_as_task(api::Duty duty) {
+  const std::string due_ms = std::to_string(duty.due_ms());
+  const bool is_awaited =
+      !node::api::wait_of(duty.action()).waiting.empty() && duty.owed_to() != duty.owed_by();
+  return {{"action", duty.action()},
+          {"occasion", duty.occasion()},
+          {"due_ms", due_ms},
+          {"late_from_ms", due_ms},
+          {"otherwise", "reported_overdue"},
+          {"actors", boost::json::array{duty.owed_by()}},
+          {"waiting", is_awaited ? boost::json::array{duty.owed_to()} : boost::json::array()}};
 }
 
 std::optional<std::uint64_t> cursor_in(const std::string& next) {
@@ -48,23 +57,22 @@ std::optional<std::uint64_t> cursor_in(const std::string& next) {
 
 }  // namespace
 
-std::int64_t next_reminder_ms(std::int64_t due_ms, std::int64_t now_ms) {
-  for (const std::int64_t before_ms : {3 * kDayMs, kDayMs}) {
-    if (due_ms - before_ms > now_ms + kHourMs) return due_ms - before_ms;
-  }
-  return 0;
-}
-
 Result<void> TaskList::load() {
   return site_.store.read([&](Sql& sql) -> Result<void> {
     for (const std::string_view role : kTaskRoles)
       candidates_[std::string(role)] = sql.texts("SELECT party FROM recipients WHERE instr(roles, ?)", role);
+    if (of_ == Of::kReminders && !sweep_cursor_) {
+      recipients_ = sql.texts("SELECT party FROM recipients");
+      std::erase_if(recipients_, [](const std::string& party) { return !ledger::check_oid(party); });
+    }
     if (is_loaded_) return {};
     for (auto row = sql.query("SELECT subject, fingerprint, min(nullif(remind_ms, 0)) AS remind_ms FROM "
                               "tasks GROUP BY subject");
          row.executeStep();) {
       const std::string key = text_in(row, "subject");
-      if (key.starts_with(kDutyPrefix) == (of_ == Of::kDuties))
+      if (of_ == (key.starts_with(kDutyPrefix)       ? Of::kDuties
+                  : key.starts_with(kReminderPrefix) ? Of::kReminders
+                                                     : Of::kTasks))
         known_[key] = {number_in(row, "fingerprint"), number_in(row, "remind_ms")};
     }
     is_loaded_ = true;
@@ -72,21 +80,18 @@ Result<void> TaskList::load() {
   });
 }
 
-std::map<std::string, TaskList::Subject> TaskList::subjects_in(const boost::json::object& page) const {
+std::map<std::string, TaskList::Subject> TaskList::subjects_in(const boost::json::object& page,
+                                                               const std::string& prefix) const {
   std::map<std::string, Subject> subjects;
-  for (const boost::json::value& item : array_at(page, of_ == Of::kTasks ? "subjects" : "duties")) {
-    const boost::json::object& view = object_in(item);
-    Subject& subject = subjects[std::string(of_ == Of::kTasks ? "" : kDutyPrefix) + text_at(view, "subject")];
-    subject.id = text_at(view, "id");
-    for (const api::Task task : array_at(view, "tasks")) {
-      if (is_announced(task)) subject.tasks.push_back(task.json());
+  for (const boost::json::value& item : array_at(page, of_ == Of::kDuties ? "duties" : "subjects")) {
+    const api::TaskSubject view(object_in(item));
+    Subject& subject = subjects[prefix + view.subject()];
+    subject.label = subject_label(view.json());
+    for (const api::Task task : view.tasks()) {
+      const bool is_reminder = node::api::wait_of(task.action()).source == "reminder";
+      if (is_announced(task) && is_reminder == (of_ == Of::kReminders)) subject.tasks.push_back(task.json());
     }
-    if (of_ == Of::kDuties)
-      subject.tasks.push_back(boost::json::object{{"action", text_at(view, "action")},
-                                                  {"occasion", text_at(view, "occasion")},
-                                                  {"due_ms", text_at(view, "due_ms")},
-                                                  {"otherwise", "reported_overdue"},
-                                                  {"actors", boost::json::array{text_at(view, "owed_by")}}});
+    if (of_ == Of::kDuties) subject.tasks.push_back(duty_as_task(api::Duty(view.json())));
   }
   return subjects;
 }
@@ -109,44 +114,26 @@ Result<void> TaskList::add_eligible_actors(const std::string& key, Subject& subj
   return {};
 }
 
-TaskList::Known TaskList::announce(Sql& sql, const std::string& key, const Subject& subject,
-                                   std::int64_t ledger_ms) const {
-  std::map<std::pair<std::string, std::string>, std::int64_t> earlier;  // reminder times, by task and actor
-  for (auto row = sql.query("SELECT * FROM tasks WHERE subject = ?", key); row.executeStep();)
-    earlier[{text_in(row, "task"), text_in(row, "actor")}] = number_in(row, "remind_ms");
-  if (!earlier.empty()) sql.run("DELETE FROM tasks WHERE subject = ?", key);
-  Known known{subject.fingerprint, 0, sweep_};
-  for (const api::Task task : subject.tasks) {
-    const std::string name = task_name(task);
-    const std::int64_t due_ms = static_cast<std::int64_t>(task.due_ms());
-    for (const std::string& actor : task.actors()) {
-      const auto seen = earlier.find({name, actor});
-      const bool is_new = seen == earlier.end(),
-                 is_due = !is_new && seen->second != 0 && seen->second <= ledger_ms;
-      const std::int64_t remind_ms = is_new || is_due ? next_reminder_ms(due_ms, ledger_ms) : seen->second;
-      if (sql.run("INSERT OR IGNORE INTO tasks VALUES (?, ?, ?, ?, ?, ?)", key, name, actor,
-                  subject.fingerprint, due_ms, remind_ms) == 0)
-        continue;
-      if (remind_ms != 0 && (known.remind_ms == 0 || remind_ms < known.remind_ms))
-        known.remind_ms = remind_ms;
-      if (!is_new && !is_due) continue;
-      Notice notice = task_notice(subject.id, task, is_due);
-      // No reminder will follow, and the next summary could come too late.
-      if (due_ms != 0 && remind_ms == 0) notice.is_deferrable = false;
-      notify(sql, actor, notice);
-    }
-  }
-  return known;
-}
-
 Result<std::optional<std::uint64_t>> TaskList::read_page(std::optional<std::uint64_t> cursor, int limit,
                                                          std::int64_t ledger_ms) {
-  CIRCULA_TRY(auto page,
-              api::as<api::Tasks>(nodes_.get(fmt::format(
-                  "{}limit={}{}", of_ == Of::kTasks ? "/v1/tasks?" : "/v1/duties?status=open,overdue&", limit,
-                  cursor ? fmt::format("&cursor={}", *cursor) : ""))));
+  std::string prefix(of_ == Of::kDuties ? kDutyPrefix : "");
+  std::string target =
+      fmt::format("{}limit={}{}", of_ == Of::kTasks ? "/v1/tasks?" : "/v1/duties?status=open,overdue&", limit,
+                  cursor ? fmt::format("&cursor={}", *cursor) : "");
+  const std::uint64_t recipient = cursor.value_or(0);
+  if (of_ == Of::kReminders) {
+    if (recipient >= recipients_.size()) return std::optional<std::uint64_t>();
+    prefix = fmt::format("{}{}:", kReminderPrefix, recipients_[recipient]);
+    target = "/v1/tasks?limit=1&for=" + recipients_[recipient];
+  }
+  CIRCULA_TRY(auto page, api::as<api::Tasks>(nodes_.get(target)));
   std::map<std::string, Subject> changed;
-  for (auto& [key, subject] : subjects_in(page)) {
+  for (auto& [key, subject] : subjects_in(page, prefix)) {
+    // The other actors have their own rows.
+    if (of_ == Of::kReminders) {
+      for (boost::json::value& task : subject.tasks)
+        task.as_object()["actors"] = boost::json::array{recipients_[recipient]};
+    }
     subject.fingerprint = fingerprint_of(subject.tasks, candidates_);
     const auto known = known_.find(key);
     if (known == known_.end() && subject.tasks.empty()) continue;
@@ -160,16 +147,18 @@ Result<std::optional<std::uint64_t>> TaskList::read_page(std::optional<std::uint
   }
   std::map<std::string, Known> written;
   CIRCULA_TRY(site_.store.write([&](Sql& sql) -> Result<void> {
-    for (const auto& [key, subject] : changed) written[key] = announce(sql, key, subject, ledger_ms);
+    for (const auto& [key, subject] : changed)
+      written[key] = {subject.fingerprint, announce_tasks(sql, key, subject, ledger_ms), sweep_};
     return {};
   }));
   for (const auto& [key, known] : written) known_[key] = known;
-  return cursor_in(page.next());
+  return of_ == Of::kReminders ? std::optional(recipient + 1) : cursor_in(page.next());
 }
 
 // A cursor is the log index of the next subject's last change.
 Result<void> TaskList::read_head(std::int64_t ledger_ms) {
   CIRCULA_TRY(load());
+  if (of_ == Of::kReminders) return {};
   CIRCULA_TRY(const auto first, read_page(std::nullopt, kHeadPage, ledger_ms));
   for (auto cursor = first; cursor && head_cursor_ && *cursor > *head_cursor_;) {
     CIRCULA_TRY(cursor, read_page(cursor, kHeadPage, ledger_ms));
@@ -178,10 +167,10 @@ Result<void> TaskList::read_head(std::int64_t ledger_ms) {
   return {};
 }
 
-Result<void> TaskList::forget_unseen() {
+Result<void> TaskList::forget_unseen(std::int64_t ledger_ms) {
   CIRCULA_TRY(site_.store.write([&](Sql& sql) -> Result<void> {
     for (const auto& [key, known] : known_) {
-      if (known.sweep != sweep_) sql.run("DELETE FROM tasks WHERE subject = ?", key);
+      if (known.sweep != sweep_) announce_tasks(sql, key, {}, ledger_ms);
     }
     return {};
   }));
@@ -202,7 +191,7 @@ Result<bool> TaskList::sweep(std::int64_t ledger_ms) {
   if (sweep_cursor_) return false;
   // A subject that changed during the sweep has moved to the head.
   CIRCULA_TRY(read_head(ledger_ms));
-  CIRCULA_TRY(forget_unseen());
+  CIRCULA_TRY(forget_unseen(ledger_ms));
   return true;
 }
 

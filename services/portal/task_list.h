@@ -1,8 +1,8 @@
-// Follows one of the node's lists, /v1/tasks or /v1/duties, and queues a notice for each new task and due reminder.
+// Follows one of the node's lists, /v1/tasks or /v1/duties, and passes its changes to task_notices.h.
 //
 // The list has the most recently changed subjects first. Reading its head finds the tasks that records cause, and a slower
 // sweep through all of it finds those that time causes, the reminders, and the tasks that have gone. Neither depends on
-// the number of members.
+// the number of members. The node lists reminders only for one organisation, so their sweep asks for each recipient.
 //
 // Invariants
 //  1. a task's row and its notice are written in one transaction, so a crash neither loses nor repeats one;
@@ -13,15 +13,13 @@
 #include <unordered_map>
 
 #include "services/portal/site.h"
+#include "services/portal/task_notices.h"
 
 namespace circula::cli::portal {
 
-// 3 days and 1 day before the deadline, unless that is within the hour. 0 if none is left.
-[[nodiscard]] std::int64_t next_reminder_ms(std::int64_t due_ms, std::int64_t now_ms);
-
 class TaskList {
  public:
-  enum class Of : std::uint8_t { kTasks, kDuties };
+  enum class Of : std::uint8_t { kTasks, kDuties, kReminders };
   // The institutions that receive notices, by the role in which they can take on a task.
   using Candidates = std::map<std::string, std::vector<std::string>>;
 
@@ -43,21 +41,16 @@ class TaskList {
       return remind_ms != 0 && remind_ms <= ledger_ms;
     }
   };
-  struct Subject {
-    std::string id;
-    boost::json::array tasks = {};
-    std::int64_t fingerprint = 0;
-  };
+  using Subject = AnnouncedSubject;
 
   [[nodiscard]] Result<void> load();
   // Returns the cursor of the next page.
   [[nodiscard]] Result<std::optional<std::uint64_t>> read_page(std::optional<std::uint64_t> cursor, int limit,
                                                                std::int64_t ledger_ms);
-  [[nodiscard]] std::map<std::string, Subject> subjects_in(const boost::json::object& page) const;
+  [[nodiscard]] std::map<std::string, Subject> subjects_in(const boost::json::object& page,
+                                                           const std::string& prefix) const;
   [[nodiscard]] Result<void> add_eligible_actors(const std::string& key, Subject& subject);
-  [[nodiscard]] Known announce(Sql& sql, const std::string& key, const Subject& subject,
-                               std::int64_t ledger_ms) const;
-  [[nodiscard]] Result<void> forget_unseen();
+  [[nodiscard]] Result<void> forget_unseen(std::int64_t ledger_ms);
 
   Site& site_;
   Nodes& nodes_;
@@ -65,6 +58,8 @@ class TaskList {
   bool is_loaded_ = false;
   std::unordered_map<std::string, Known> known_;
   Candidates candidates_;
+  std::vector<std::string>
+      recipients_;  // of the running sweep of reminders, whose cursor is an index into them
   std::optional<std::uint64_t> head_cursor_;  // everything newer has been read; 0: the whole list
   std::optional<std::uint64_t> sweep_cursor_;
   std::uint64_t sweep_ = 1;

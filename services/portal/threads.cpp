@@ -23,12 +23,13 @@ constexpr std::int64_t kMinuteMs = 60'000;
 struct ThreadKind {
   std::string_view prefix, subject;
   bool is_with_organisation = false, is_enquiry = false;
+  bool needs_pass = false;  // often, so a refusal does not mean that the caller has lost access
 };
 constexpr ThreadKind kThreadKinds[] = {{"or-", "order"},
                                        {"ct-", "contract"},
                                        {"dp-", "dispute"},
-                                       {"sh-", "share"},
-                                       {"tr-", "title_request"},
+                                       {"sh-", "share", false, false, true},
+                                       {"tr-", "title_request", false, false, true},
                                        {"as-", "asset", true},
                                        {"pd-", "product", true},
                                        {"ls-", "listing", true, true},
@@ -235,10 +236,16 @@ Answer post_message(const Call& call) {
   if (message.offer_minor || message.accepts) {
     CIRCULA_TRY(buyer, check_negotiable(call, thread));
   }
+  std::uint64_t height = 0;
+  if (thread.id.starts_with("as-") || thread.id.starts_with("pd-")) {
+    CIRCULA_TRY(const auto clock, api::as<api::LedgerTime>(call.site.nodes.get_or_recent("/v1/clock")));
+    height = clock.height();
+  }
   return call.site.store.write([&](Sql& sql) -> Answer {
     if (sql.number("SELECT 1 FROM messages WHERE thread = ? AND sender = ? AND nonce = ?", thread.id,
                    thread.writer, message.nonce) == 0) {
       CIRCULA_TRY(add_message(call.site, sql, thread, message, buyer));
+      if (height != 0) sql.run("INSERT OR REPLACE INTO requested_heights VALUES (?, ?)", thread.id, height);
     }
     return json_response(thread_view(sql, thread), 201);
   });
@@ -304,7 +311,7 @@ Result<Thread> readable_thread(const Call& call, const std::string& id) {
     return error(Code::E_REQUEST, "this is not the id of a thread; see docs/reference/portal.md", "id");
   auto readers = call.readers(fmt::format("{}/{}", kind->subject, object), with, false);
   // Such as a seller after the order was cancelled, whose messages would otherwise stay unread for ever.
-  if (!readers && readers.error().code == Code::E_NOT_PARTY) {
+  if (!readers && readers.error().code == Code::E_NOT_PARTY && !kind->needs_pass) {
     CIRCULA_TRY(call.site.store.write([&](Sql& sql) -> Result<int> {
       return sql.run("DELETE FROM listed_threads WHERE party = ? AND thread = ?", call.caller.oid, id);
     }));

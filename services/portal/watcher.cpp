@@ -112,7 +112,8 @@ Result<void> Watcher::sweep() {
     if (node::mono_ms() < next_sweep_ms_) return {};
     sweep_began_ms_ = now_ms();
     sweep_busy_ms_ = 0;
-    if (sweeps_owed_ > 0 || tasks_.has_due_reminder(ledger_ms_) || duties_.has_due_reminder(ledger_ms_))
+    if (sweeps_owed_ > 0 || reminded_hour_ != ledger_ms_ / kHourMs || tasks_.has_due_reminder(ledger_ms_) ||
+        duties_.has_due_reminder(ledger_ms_))
       sweeping_ = &tasks_;
     sweeps_owed_ = std::max(sweeps_owed_ - 1, 0);
   }
@@ -121,7 +122,12 @@ Result<void> Watcher::sweep() {
     if (began_ms >= next_poll_ms_) return {};
     CIRCULA_TRY(const bool has_ended, sweeping_->sweep(ledger_ms_));
     sweep_busy_ms_ += node::mono_ms() - began_ms;
-    if (has_ended) sweeping_ = sweeping_ == &tasks_ ? &duties_ : nullptr;
+    if (has_ended && sweeping_ == &duties_ &&
+        std::exchange(reminded_hour_, ledger_ms_ / kHourMs) != ledger_ms_ / kHourMs) {
+      sweeping_ = &reminders_;
+    } else if (has_ended) {
+      sweeping_ = sweeping_ == &tasks_ ? &duties_ : nullptr;
+    }
     if (sweeping_ == nullptr) ++sweeps_;
   }
   followed_until_ms_ = sweep_began_ms_;

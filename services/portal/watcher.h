@@ -32,6 +32,8 @@ class Watcher {
   Nodes nodes_;  // with a longer timeout than a member's request has
   NodeClient policy_source_;
   TaskList tasks_{site_, nodes_, TaskList::Of::kTasks}, duties_{site_, nodes_, TaskList::Of::kDuties};
+  TaskList reminders_{site_, nodes_, TaskList::Of::kReminders};
+  std::int64_t reminded_hour_ = 0;  // of the ledger's time
   std::int64_t ledger_ms_ = 0;
   std::string height_;
   std::uint64_t next_poll_ms_ = 0, next_sweep_ms_ = 0, next_housekeeping_ms_ = 0, next_maintenance_ms_ = 0;

@@ -82,6 +82,8 @@ GET /v1/lost-records                                    +  +  +  -  -  -  -  -  
 GET /v1/lost-records/{record}                           +  +  +  P  P  P  P  P  P  S  S  S  S
 POST /v1/lost-records/{record}                          P  R  -  P  P  P  P  P  R  S  S  S  S
 GET /v1/members-without-account                         P  P  +  P  P  P  P  P  P  S  S  S  S
+GET /v1/tasks                                           -  -  +  -  -  -  -  -  -  S  S  S  S
+POST /v1/tasks                                          -  R  -  -  -  -  -  -  R  S  S  S  S
 GET /v1/applications                                    -  -  +  -  -  -  -  -  -  S  S  S  S
 GET /v1/applications/{id}                               P  P  +  P  P  P  P  P  P  S  S  S  +
 POST /v1/applications/{id}/refusal                      P  R  +  P  P  P  P  P  R  S  S  S  S
@@ -217,6 +219,8 @@ class Access(PortalTest):
             "GET /v1/lost-records/{record}": get(f"/v1/lost-records/{lost}", "Receipt"),
             "POST /v1/lost-records/{record}": post(f"/v1/lost-records/{lost}", {"answer": "Paid"}, "Receipt"),
             "GET /v1/members-without-account": get("/v1/members-without-account", "members"),
+            "GET /v1/tasks": get("/v1/tasks", "Tidewater"),
+            "POST /v1/tasks": post("/v1/tasks", {"action": "credit_transfer"}, "Tidewater"),
             "GET /v1/applications": get("/v1/applications", "Tidewater"),
             "GET /v1/applications/{id}": get(f"/v1/applications/{application}", "Tidewater"),
             "POST /v1/applications/{id}/refusal": post(

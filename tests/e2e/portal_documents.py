@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """Who can open which upload, and that every document of a record can be opened through some object."""
+import functools
 import json
 import re
 import unittest
@@ -235,7 +236,20 @@ class Documents(PortalTest):
                 self.assertIn(self.buyer.get(target).status, (400, 404, 422))
         self.assertEqual([path for path in self.portal.store.glob("files/*") if path.is_file()], [])
 
-    def test_a_portal_covers_only_what_its_operator_can_read(self) -> None:
+    def test_a_reader_passes_an_object_to_a_portal_whose_operator_is_no_party(self) -> None:
+        contract, operator = self.signed_contract(), self.seller.new_institution("exchange")
+        other = self.new_portal(operator)
+        other.start()
+        other.member("provider").upload(self.file).json
+        target, root = f"/v1/documents/{self.digest}?of={contract}", history_root(self.seller, contract)
+        self.assertEqual(other.member("buyer").ask("GET", target, Circula_Pass=root).body, self.file.read_bytes())
+        self.assert_outcomes(
+            (other.member("buyer").ask("GET", target, Circula_Pass="ab" * 32), "E_NOT_PARTY"),
+            (other.member("vendor-b").ask("GET", target, Circula_Pass=root), "E_NOT_PARTY"),
+            (other.member(operator).ask("GET", target, Circula_Pass=root), "E_NOT_PARTY"),
+        )
+
+    def test_without_a_pass_a_portal_covers_only_what_its_operator_can_read(self) -> None:
         contract, other = self.signed_contract(), self.new_portal(self.seller.new_institution("exchange"))
         other.start()
         buyer = other.member("buyer")
@@ -257,8 +271,17 @@ def digests_in(value: Any, path: str = "") -> Iterator[tuple[str, str]]:
             yield from digests_in(element, path)
 
 
+@functools.cache
+def regulators_node(seller: Members) -> Client:
+    return Client(seller.node_ports[0], KeyFile(seller.homes / "regulator/keys/officer.pem"))
+
+
+def history_root(seller: Members, subject: str) -> str:
+    return regulators_node(seller).json(f"/v1/subjects/{subject}")["history_root"]
+
+
 def records(seller: Members) -> Iterator[Any]:
-    node, after = Client(seller.node_ports[0], KeyFile(seller.homes / "regulator/keys/officer.pem")), "0"
+    node, after = regulators_node(seller), "0"
     while (page := node.json(f"/v1/events?limit=1000&after={after}"))["events"]:
         yield from (node.json(f"/v1/records/{event['record']}") for event in page["events"] if "record" in event)
         after = page["after"]
@@ -298,10 +321,7 @@ class EveryRecord(PortalTest):
                 opening = [of for of in subjects if auditors.member("regulator").download(digest, of).status == 200]
                 with self.subTest(path):
                     self.assertTrue(opening, subjects)
-                    for of in opening:  # the exchange need not cover the object
-                        self.assertIn(
-                            exchanges.member("regulator").download(digest, of).outcome, ("200", "E_NOT_PARTY"), of
-                        )
+                    self.check_readers(seller, exchanges, digest, opening, homes)
                 yield path
         disclosed = auditors.sql("SELECT DISTINCT digest FROM uploads")
         for (owner,) in auditors.sql("SELECT DISTINCT owner FROM uploads"):
@@ -310,6 +330,26 @@ class EveryRecord(PortalTest):
         self.assertCountEqual(auditors.sql("SELECT DISTINCT digest FROM uploads"), disclosed)
         for portal in portals:
             portal.stop()
+
+    def check_readers(self, seller: Members, portal: Portal, digest: str, subjects: list[str], homes: dict) -> None:
+        """At a portal whose operator may be no party, a private object's readers open it, and nobody else."""
+        node = regulators_node(seller)
+        circles = [node.json(f"/v1/readers?of={of}&documents=1") for of in subjects]
+        circles = [one for one in circles if any(document["digest"] == digest for document in one["documents"])]
+        passes = {of: history_root(seller, of) for of in subjects}
+
+        def outcomes(who: str) -> set[str]:
+            member = portal.member(who)
+            return {
+                member.ask("GET", f"/v1/documents/{digest}?of={of}", Circula_Pass=passes[of]).outcome for of in subjects
+            }
+
+        parties = {homes[oid] for one in circles if not one["public"] for oid in one["parties"] if oid in homes}
+        for who in parties | {"regulator"}:
+            self.assertIn("200", outcomes(who), (who, subjects))
+        if not any(one["public"] for one in circles):
+            stranger = next(who for who in ("merchant", "vendor-b", "broker") if who not in parties)
+            self.assertLessEqual(outcomes(stranger), {"E_NOT_PARTY", "E_NOT_FOUND"}, (stranger, subjects))
 
     def add_what_the_whole_market_lacks(self) -> None:
         seller, paper = self.seller, self.seller.document

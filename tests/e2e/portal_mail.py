@@ -4,7 +4,7 @@ import os
 import re
 import unittest
 
-from connector_market import await_value
+from connector_market import await_value, sha256
 from mail_server import SENDER, Mail, MailServer, make_certificate
 from one_node import eventually
 from portal_market import REPEAT, Caller, PortalTest, new_oid
@@ -110,6 +110,18 @@ class Causes(MailTest):
         self.portal.await_idle()
         self.assertEqual((buyer.count("/#/purchases"), buyer.count(f"/#/deal/{contract}")), (2, 1))
         self.assertEqual(rival.count("/#/purchases") + rival.count("/#/deal/"), 0)
+
+    def test_a_holder_hears_of_a_freeze_and_both_sides_of_an_objections_outcome(self) -> None:
+        holder, objector, asset = self.subscribe(self.provider), self.subscribe(self.rival), self.seller.asset()
+        objection = self.seller.submit("vendor-b", f"objection open {asset} --ground source --note Ours")
+        holder.wait(f"/#/tasks/{objection}/reply_objection")
+        self.seller.submit("registrar", f"objection resolve {objection} --reason Unproven")
+        for mailbox in holder, objector:
+            self.assertIn("No longer pending: decide", mailbox.wait(f"/#/object/objection/{objection}").text)
+        order = self.seller.submit("regulator", f"freeze {asset} --reason inquiry --document", self.seller.document())
+        self.assertIn("frozen", holder.wait(order).text)
+        self.portal.await_idle()
+        self.assertEqual(objector.count(order), 0)
 
     def check_headers(self, mail: Mail, mailbox: Mailbox) -> None:
         message = mail.message
@@ -268,16 +280,90 @@ class Calendar(MailTest):
         self.portal.restart()
         expect("03-02T23:30", 1, 0)
         self.seller.submit("provider", f"order reject {answered}")
-        expect("03-07T11:59", 1, 0)
-        expect("03-07T12:00", 1, 1)
-        self.assertIn("the order expires", provider.mails(left)[0].text)
+        expect("03-04T09:00", 1, 1)
+        self.assertIn("Late: ", provider.mails(left)[0].text)
+        expect("03-07T11:59", 1, 1)
+        expect("03-07T12:00", 1, 2)
+        self.assertIn("the order expires", provider.mails(left)[1].text)
         self.portal.restart()
-        expect("03-08T23:00", 2, 1)
-        expect("03-09T12:00", 2, 2)
+        expect("03-08T23:00", 2, 2)
+        expect("03-09T12:00", 2, 3)
         self.assertEqual([provider.count(answered), provider.count(message), idle.count("/#/tasks")], [0, 0, 0])
 
         urgent = self.seller.order(self.offer, until="2026-03-09T20:00:00+08:00")
         provider.wait(urgent)  # the summary would come too late
+
+
+class Patience(MailTest):
+    def test_both_parties_and_the_exchange_hear_of_a_late_task_once(self) -> None:
+        self.portal.start()
+        seller, buyer, exchange, rival = map(self.subscribe, (self.provider, self.buyer, self.exchange, self.rival))
+        order = self.seller.order(self.offer)
+        seller.wait(f"/#/tasks/{order}/answer_order")
+        self.seller.advance("--by", "47h")
+        self.portal.await_idle()
+        self.assertEqual([box.count("ate: ") for box in (seller, buyer, exchange)], [0, 0, 0])
+        self.seller.advance("--by", "2h")
+        self.assertIn("the deal cannot continue", seller.wait("Late: accept or reject the order").text)
+        for mailbox in buyer, exchange:
+            self.assertIn(f"/#/deal/{order}", mailbox.wait("Another party is late").text)
+        self.portal.restart()
+        self.seller.submit("provider", f"order reject {order}")
+        buyer.wait("No longer pending")
+        self.portal.await_idle()
+        self.assertEqual([box.count("ate: ") for box in (seller, buyer, exchange, rival)], [1, 1, 1, 0])
+
+    def test_the_portal_lists_its_own_waits_for_both_parties(self) -> None:
+        def waits(member: Caller) -> set[tuple[str, str, str]]:
+            subjects = member.get("/v1/tasks").json["subjects"]
+            return {(task["action"], *task["actors"], *task["waiting"]) for one in subjects for task in one["tasks"]}
+
+        self.portal.start()
+        provider, buyer = self.seller.oid("provider"), self.seller.oid("buyer")
+        enquiry, order = self.enquire().split("/")[-1], self.seller.order(self.offer)
+        self.buyer.write(order, offer_minor="8000").json
+        both = {("answer_enquiry", provider, buyer), ("answer_price", provider, buyer)}
+        self.assertEqual([waits(self.provider), waits(self.buyer), waits(self.rival)], [both, both, set()])
+        self.provider.write(enquiry, "Yes").json
+        self.provider.write(order, offer_minor="9000").json
+        self.assertEqual(waits(self.buyer), {("answer_price", buyer, provider)})
+        self.seller.submit("provider", f"order reject {order}")
+        self.assertEqual(waits(self.buyer), set())
+
+
+class Asking(MailTest):
+    def actions(self, member: Caller) -> list[str]:
+        return [task["action"] for one in member.get("/v1/tasks").json["subjects"] for task in one["tasks"]]
+
+    def test_a_missing_document_waits_until_its_signer_uploads_it(self) -> None:
+        self.portal.start()
+        mailbox, findings = self.subscribe(self.buyer), self.seller.document()
+        contract = self.seller.delivered_contract(self.offer, self.seller.document())
+        self.seller.submit("buyer", f"acceptance reject {contract} --findings", findings)
+        task = {"action": "upload_document", "of": f"contract/{contract}", "digest": sha256(findings)}
+        self.assertTrue(self.provider.documents(task["of"])[task["digest"]]["can_ask"])
+        self.assert_outcomes(
+            (self.rival.post("/v1/tasks", task), "E_NOT_PARTY"),
+            (self.provider.post("/v1/tasks", task | {"digest": "ab" * 32}), "E_NOT_PARTY"),
+            (self.provider.post("/v1/tasks", task), "201"),
+            (self.provider.post("/v1/tasks", task), "201"),
+        )
+        self.portal.await_idle()
+        self.assertEqual(mailbox.count("upload a missing document"), 1)
+        self.rival.upload(findings).json
+        self.assertEqual([self.actions(self.buyer), self.actions(self.provider)], [["upload_document"]] * 2)
+        self.buyer.upload(findings).json
+        self.assertEqual([self.actions(self.buyer), self.actions(self.provider)], [[], []])
+
+    def test_a_transfer_waits_until_the_members_next_deposit(self) -> None:
+        self.portal.start()
+        self.portal.await_idle()
+        for member in self.buyer, self.rival:
+            member.post("/v1/tasks", {"action": "credit_transfer"}).json
+        self.assertEqual(self.actions(self.exchange), ["credit_transfer"] * 2)
+        deposit = "funds-in @buyer --exchange @exchange-a --amount 1.00 --value-date 2026-03-01 --reference T-2"
+        self.seller.submit("bank", deposit)
+        await_value(lambda: [self.actions(self.buyer), self.actions(self.rival)], [[], ["credit_transfer"]])
 
 
 class Delivery(MailTest):

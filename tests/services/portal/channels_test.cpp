@@ -4,7 +4,7 @@
 #include "crypto/encoding.h"
 #include "services/portal/mail.h"
 #include "services/portal/robots.h"
-#include "services/portal/task_list.h"
+#include "services/portal/task_notices.h"
 
 namespace circula::cli::portal {
 namespace {

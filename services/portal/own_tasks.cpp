@@ -1,0 +1,198 @@
+#include "services/portal/own_tasks.h"
+
+#include <boost/algorithm/string/split.hpp>
+#include <boost/json.hpp>
+
+#include "client/nodes/responses.h"
+#include "client/text/document_text.h"
+#include "ledger/market/order.pb.h"
+#include "ledger/members/identity.h"
+#include "node/api/waits.h"
+#include "services/portal/notices.h"
+
+namespace circula::cli::portal {
+namespace {
+
+constexpr std::int64_t kAskedTimeMs = 30 * kDayMs, kAskedMax = 100;
+
+struct OwnTask {
+  std::string kind, id;
+  ledger::Task task;
+  boost::json::object fields = {};
+};
+using OwnTasks = std::vector<OwnTask>;
+
+void add_applications(Sql& sql, const std::string& oid, OwnTasks& found) {
+  for (auto row = sql.query(
+           "SELECT id, created_ms, coalesce(form ->> '$.profile.name', form ->> '$.contact.name') AS name "
+           "FROM applications WHERE status = 'pending' AND reviewer = ?",
+           oid);
+       row.executeStep();)
+    found.push_back(
+        {"application",
+         text_in(row, "id"),
+         {.action = "review_application", .actors = {oid}, .since_s = number_in(row, "created_ms") / 1000},
+         {{"name", text_in(row, "name")}}});
+}
+
+void add_receipts(Sql& sql, const Call& call, OwnTasks& found) {
+  for (auto row = sql.query(
+           "SELECT record, oid, created_ms FROM lost_records WHERE answer = '' AND ? IN (oid, ?) LIMIT 1000",
+           call.caller.oid, call.site.oid);
+       row.executeStep();)
+    found.push_back({"lost_record",
+                     text_in(row, "record"),
+                     {.action = "answer_receipt",
+                      .actors = {call.site.oid},
+                      .since_s = number_in(row, "created_ms") / 1000,
+                      .waiting = {text_in(row, "oid")}},
+                     {{"by", text_in(row, "oid")}}});
+}
+
+// An enquiry waits until its first reply, and an offer until it is accepted or replaced. Only the assessor can read all its
+// reports, so a request for one has the `height` from which a report answers it.
+void add_threads(Sql& sql, const Call& call, bool is_assessor, OwnTasks& found) {
+  for (auto row = sql.query(
+           "SELECT listed.thread, sender, time_ms, offer_minor, parties, height, seq = (SELECT count(*) FROM "
+           "messages own "
+           "WHERE own.thread = listed.thread AND own.sender = last.sender) AS is_unanswered "
+           "FROM (SELECT * FROM listed_threads WHERE party = ? ORDER BY last_ms DESC LIMIT 200) listed "
+           "JOIN messages last ON last.thread = listed.thread AND last.seq = (SELECT max(seq) FROM messages "
+           "WHERE thread = listed.thread AND (thread NOT GLOB 'or-*' OR offer_minor NOT NULL OR accepts NOT "
+           "NULL)) "
+           "JOIN audiences USING (thread, seq) LEFT JOIN requested_heights USING (thread) WHERE text NOT "
+           "NULL",
+           call.caller.oid);
+       row.executeStep();) {
+    const std::string id = text_in(row, "thread"), sender = text_in(row, "sender");
+    const std::string object = id.substr(0, id.find('.'));
+    OwnTask one{
+        "thread", id, {.since_s = number_in(row, "time_ms") / 1000, .waiting = {sender}}, {{"by", sender}}};
+    boost::split(one.task.actors, text_in(row, "parties"), [](char c) { return c == ','; });
+    std::erase(one.task.actors, sender);
+    if (one.task.actors.size() > 1) std::erase(one.task.actors, call.site.oid);
+    if (object.starts_with("as-") || object.starts_with("pd-")) {
+      if (!is_assessor || !id.ends_with(call.caller.oid)) continue;
+      one.task = {.action = "assess", .actors = {call.caller.oid}, .since_s = one.task.since_s};
+      one.fields = {{"subject", object},
+                    {"height", std::to_string(sender == call.caller.oid ? 0 : number_in(row, "height"))}};
+    } else if (!row.isColumnNull("offer_minor")) {
+      one.task.action = "answer_price";
+      one.fields["amount_minor"] = text_in(row, "offer_minor");
+    } else if (id.ends_with("." + sender) && number_in(row, "is_unanswered") != 0) {
+      one.task.action = "answer_enquiry";
+    } else {
+      continue;
+    }
+    found.push_back(std::move(one));
+  }
+}
+
+// An upload ends the wait for a document, and the change feed that for a deposit.
+void add_asked(Sql& sql, const std::string& oid, OwnTasks& found) {
+  for (auto row = sql.query("SELECT * FROM asked WHERE ?1 IN (asker, actor) AND since_ms > ?2 AND NOT EXISTS "
+                            "(SELECT 1 FROM uploads JOIN asked other "
+                            "ON other.digest = uploads.digest AND other.actor = uploads.owner WHERE "
+                            "other.digest = asked.digest AND other.object = asked.object) "
+                            "ORDER BY since_ms LIMIT 1000",
+                            oid, now_ms() - kAskedTimeMs);
+       row.executeStep();) {
+    const std::string object = text_in(row, "object"), asker = text_in(row, "asker");
+    OwnTask one{"member",
+                asker,
+                {.action = "credit_transfer",
+                 .actors = {text_in(row, "actor")},
+                 .since_s = number_in(row, "since_ms") / 1000,
+                 .waiting = {asker}},
+                {{"by", asker}}};
+    if (const std::size_t slash = object.find('/'); slash != std::string::npos) {
+      one.task.action = "upload_document";
+      one.kind = object.substr(0, slash);
+      one.id = object.substr(slash + 1);
+    }
+    found.push_back(std::move(one));
+  }
+}
+
+Result<std::vector<std::string>> signers_of_document(const Call& call, const std::string& subject,
+                                                     const std::string& digest) {
+  CIRCULA_TRY(const auto readers, call.readers(subject, "", true));
+  for (const api::ReadersDocumentsItem document : readers.documents) {
+    if (document.digest() == digest && readers.access != "public") return document.signers();
+  }
+  return not_party();
+}
+
+Answer ask_for_action(const Call& call) {
+  CIRCULA_TRY(const auto body, call.body({"action", "of", "digest"}));
+  CIRCULA_TRY(const auto action, choice_of(body, "action", {"upload_document", "credit_transfer"}));
+  std::string object, digest;
+  std::vector<std::string> actors{call.site.oid};
+  if (action == "upload_document") {
+    CIRCULA_TRY(object, text_of(body, "of", 200));
+    CIRCULA_TRY(digest, text_of(body, "digest", 64));
+    CIRCULA_TRY(actors, signers_of_document(call, object, digest));
+  }
+  std::erase(actors, call.caller.oid);
+  return call.site.store.write([&](Sql& sql) -> Answer {
+    sql.run("DELETE FROM asked WHERE asker = ? AND since_ms <= ?", call.caller.oid, now_ms() - kAskedTimeMs);
+    if (sql.number("SELECT count(*) FROM asked WHERE asker = ?", call.caller.oid) >= kAskedMax)
+      return error(Code::E_LIMIT,
+                   UserMessage("an organisation can make at most {} such requests in 30 days", kAskedMax));
+    const Notice notice{[&] { return tr("To do: {}", word(output_language(), "task_actions", action)); },
+                        "#/tasks", true};
+    for (const std::string& actor : actors) {
+      if (sql.run("INSERT OR IGNORE INTO asked VALUES (?, ?, ?, ?, ?, ?)", action, object, digest,
+                  call.caller.oid, actor, now_ms()) != 0)
+        notify(sql, actor, notice);
+    }
+    return json_response({}, 201);
+  });
+}
+
+// False once the purchase order has ended or has its contract.
+Result<bool> add_order_facts(const Call& call, OwnTask& offer) {
+  const auto order = call.read<ledger::proto::OrderState>("order/" + offer.id);
+  if (!order) return order.error().code == Code::E_NOT_PARTY ? Result<bool>(false) : order.error();
+  if (offer.task.waiting.front() != order->buyer()) offer.task.actors = {order->buyer()};
+  offer.fields["currency"] = order->currency();
+  offer.fields["product"] =
+      ledger::object_text(ledger::ObjectKind::kProduct, ledger::short_id(order->product()));
+  return order->status() <= ledger::proto::ORDER_STATUS_ACCEPTED;
+}
+
+Answer list_own_tasks(const Call& call) {
+  CIRCULA_TRY(const auto member, call.read<ledger::proto::OrgState>("org/" + call.caller.oid));
+  OwnTasks found;
+  CIRCULA_TRY(call.site.store.read([&](Sql& sql) -> Result<void> {
+    add_applications(sql, call.caller.oid, found);
+    add_receipts(sql, call, found);
+    add_asked(sql, call.caller.oid, found);
+    add_threads(sql, call, ledger::has_kind(member, ledger::proto::ORG_KIND_ASSESSOR), found);
+    return {};
+  }));
+  boost::json::array subjects;
+  for (OwnTask& one : found) {
+    CIRCULA_TRY(const bool is_open,
+                one.task.action == "answer_price" ? add_order_facts(call, one) : Result<bool>(true));
+    if (!is_open) continue;
+    const auto task = node::api::task_view(one.task, one.fields, static_cast<std::uint64_t>(now_ms()));
+    subjects.push_back(boost::json::object{{"subject", one.kind + "/" + one.id},
+                                           {"kind", one.kind},
+                                           {"id", one.id},
+                                           {"fields", one.fields},
+                                           {"tasks", boost::json::array{task}}});
+  }
+  boost::json::object answer{{"subjects", std::move(subjects)}};
+  put_time(answer, "time", now_ms());
+  return json_response(answer);
+}
+
+}  // namespace
+
+std::vector<PortalRoute> own_task_routes() {
+  return {{node::Method::get, "/v1/tasks", Need::kMember, &list_own_tasks},
+          {node::Method::post, "/v1/tasks", Need::kWriter, &ask_for_action}};
+}
+
+}  // namespace circula::cli::portal
