@@ -19,8 +19,9 @@ export type Subject<Fields> = Shape<"Subject"> & {
   /** The key as the page requested it, which a proof must match. Absent in a list. */
   readonly requested?: string;
   readonly fields: Fields;
-  /** Of a licence, at the ledger's time. */
-  readonly standing?: Shape<"LicenceSubject">["standing"];
+  /** At the ledger's time. Read it with `standingOf`, except a licence's. */
+  readonly standing?: string;
+  readonly deal?: Shape<"Deal">;
   readonly last: { readonly index: string; readonly height: string; readonly time_ms: string };
 };
 

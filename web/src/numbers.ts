@@ -30,14 +30,20 @@ export function readCount(text: string): bigint | undefined {
 export const decimalsOf = (currency: string) =>
   (Object.hasOwn(currencyDecimals, currency) && currencyDecimals[currency]) || 0;
 
+function withoutCurrency(text: string, currency: string): string {
+  const number = currency === "CNY" ? halfWidth(text).replace(/^[¥￥]|元$/, "") : halfWidth(text);
+  return number.endsWith(currency) ? number.slice(0, -currency.length) : number;
+}
+
 /** Returns minor units. */
 export function readAmount(text: string, currency: string): bigint | undefined {
-  let number = halfWidth(text);
-  if (currency === "CNY") number = number.replace(/^[¥￥]|元$/, "");
-  if (number.endsWith(currency)) number = number.slice(0, -currency.length);
-  const minor = readDecimal(number, decimalsOf(currency));
+  const minor = readDecimal(withoutCurrency(text, currency), decimalsOf(currency));
   return minor !== undefined && minor <= maxAmount ? minor : undefined;
 }
+
+/** Returns millionths of a minor unit. */
+export const readUnitPrice = (text: string, currency: string) =>
+  readDecimal(withoutCurrency(text, currency), decimalsOf(currency) + 6);
 
 /** Returns parts per million. */
 export function readPercent(text: string): bigint | undefined {

@@ -96,7 +96,13 @@ export function subject<Fields>(key: string, fields: Fields): Subject<Fields> {
 /** A task of GET /v1/tasks. `due` is a time at UTC+8. */
 export function task(action: string, actors: string[], due?: string, more: object = {}) {
   const deadline = due ? { due_ms: String(Date.parse(`${due}+08:00`)) } : {};
-  return { action, actors, optional: false, overdue: false, ...deadline, ...more };
+  const wait = {
+    waiting: [],
+    meanwhile: "deal_waits",
+    since: "2026-05-01T00:00:00+08:00",
+    since_ms: "1777564800000",
+  };
+  return { action, actors, optional: false, overdue: false, ...wait, ...deadline, ...more };
 }
 
 export const recoveryTask = (institution: string) => ({

@@ -3,8 +3,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { buildRecord, type Code, Listing, objectId, publicKey, toHex, type UserMessage } from "circula";
 import type { Page } from "playwright-core";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { outcomes } from "../../sdk/js/src/generated/outcomes.ts";
+import { forCustomers } from "../src/components/errors/for_customers.ts";
 import { translate } from "../src/components/errors/translate.ts";
 import { nodes, status, subject, task } from "./answers.ts";
 import { barriers, describePages, problem } from "./browser.ts";
@@ -235,4 +236,16 @@ describePages("errors in Chinese", (pages) => {
     await go(page, "#/record/abcdef");
     expect(englishIn(await page.locator("main", { hasText }).innerText())).toEqual([]);
   });
+});
+
+test.each([
+  ["A holds only 400000 ppm, not 1,000,000", "A holds only 40%, not 100%"],
+  ["919900000000000018 holds 5 ppm of as-01h2", "919900000000000018 holds 0.0005% of as-01h2"],
+  ["Correct the request. The parameters are described in /v1/openapi.json.", "Correct the request."],
+  ["no folder was delivered; GET /v1/access lists the files", "no folder was delivered"],
+  ["请更正请求。参数说明见 /v1/openapi.json。", "请更正请求。"],
+  ["the payout waits until 2026-06-08T09:30:00+08:00", "the payout waits until 8 June 2026, 09:30"],
+])("a customer reads %s without a programmer's terms", (text, shown) => {
+  vi.stubGlobal("localStorage", { "circula-language": "en" });
+  expect(forCustomers(text).replaceAll(/\s/g, " ")).toBe(shown);
 });

@@ -103,10 +103,11 @@ describePages("a listing", (pages) => {
     ["seller", {}, "You sell this product"],
     ["east", {}, "An exchange cannot buy"],
     ["buyer", {}, "Ordering requires an account at east. Yours is at west."],
-    ["buyer", { to_s: "1700000001" }, "is not accepting orders"],
-    ["buyer", { from_s: "4000000000" }, "is not open for orders yet"],
+    ["buyer", { standing: "expired" }, "is not accepting orders"],
+    ["buyer", { standing: "upcoming" }, "is not open for orders yet"],
   ])("explains why %s cannot order %o", async (oid, change, reason) => {
-    const page = await openOrderForm(oid, served(`listing/${listing}`, { ...offer, ...change }));
+    const key = `listing/${listing}`;
+    const page = await openOrderForm(oid, { [`/v1/subjects/${key}`]: { ...subject(key, offer), ...change } });
     await page.getByText(reason).waitFor();
     expect(await page.locator("main .primary").count()).toBe(0);
   });

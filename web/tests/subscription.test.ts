@@ -39,6 +39,8 @@ test.each([
 
 test("neither a late contract nor a long order moves the start", () => {
   const nowMs = Date.parse("2026-03-10T23:00:00+08:00");
-  expect(subscriptionStart(seconds("2026-04-02"), nowMs)).toBe(seconds("2026-03-03"));
-  expect(subscriptionStart(seconds("2027-01-01"), nowMs)).toBe(seconds("2026-03-11"));
+  const orderedMs = Date.parse("2026-03-02T15:00:00+08:00");
+  expect(subscriptionStart(orderedMs, seconds("2026-04-02"), nowMs)).toBe(seconds("2026-03-03"));
+  expect(subscriptionStart(orderedMs, seconds("2027-01-01"), nowMs)).toBe(seconds("2026-03-11"));
+  expect(subscriptionStart(orderedMs, seconds("2026-03-12"), nowMs)).toBe(seconds("2026-03-03"));
 });

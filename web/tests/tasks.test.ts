@@ -1,8 +1,10 @@
 import { readFileSync } from "node:fs";
 import { ledgerTerms } from "circula";
 import { expect, test, vi } from "vitest";
+import waits from "../../definitions/waits.json";
 import { forms } from "../src/forms/catalogue.ts";
 import { formSpec } from "../src/forms/spec.ts";
+import { pages } from "../src/shell/pages.ts";
 import type { Item } from "../src/tasks/form/items.ts";
 import { responsesTo } from "../src/tasks/form/responses.ts";
 import { toTask } from "../src/tasks/task.ts";
@@ -45,48 +47,38 @@ function responses(action: string, key = `contract/${id}`, rules = 3) {
   return responsesTo({ ...toTask({ ...subject(key, contract), tasks: [next] }, next, reader), nowMs, rules });
 }
 
-/** These open the inbox or a regulatory order, or link to a form. */
-const linkedActions = [
-  "answer_seizure",
-  "review_seizure",
-  "renew_attestation",
-  "renew_offer",
-  "redraft",
-  "sign_draft",
-  "submit_draft",
-];
+const formActions = Object.entries(waits).flatMap(([action, { screen }]) =>
+  screen === "task" ? action : [],
+);
 
-/** These open the page of their subject, a party or a product. */
-const pageActions = [
-  "replace_offer",
-  "confirm_payees",
-  "review_shares",
-  "review_purchases",
-  "propose_holidays",
-  "reconcile_restart",
-  "dispute_rejection",
-];
-
-test.each(
-  Object.keys(ledgerTerms.en.task_actions).filter(
-    (action) => ![...linkedActions, ...pageActions].includes(action),
-  ),
-)("every response to %s supplies the required fields of an existing form", (action) => {
-  const all = [...responses(action), ...responses(action, "decision/00", 1)];
-  expect(all).not.toEqual([]);
-  for (const { kind, fixed, initial, shared = [], each = [], more = [] } of all) {
-    const fields = forms.get(kind)?.fields ?? [];
-    const used = [...Object.keys({ ...fixed, ...initial }), ...shared, ...each, ...more];
-    expect(
-      formSpec(kind, { by: "" }).inputs.map(({ path }) => path),
-      kind,
-    ).toEqual(expect.arrayContaining(used));
-    expect(
-      fields.filter(({ path, required }) => required && !used.includes(path)),
-      kind,
-    ).toEqual([]);
+test("every wait has a label, and a screen that is a page or a task form", () => {
+  expect(Object.keys(waits).sort()).toEqual(Object.keys(ledgerTerms.en.task_actions).sort());
+  for (const [action, { screen, meanwhile, actor }] of Object.entries(waits)) {
+    expect(ledgerTerms.en.task_outcomes, action).toHaveProperty(meanwhile);
+    expect(["task", ...Object.keys(pages)], action).toContain(screen.split(/[/?]/)[0]);
+    if (["buyer", "seller", "partner", "member"].includes(actor)) expect(screen, action).not.toMatch(/^new/);
   }
 });
+
+test.each(formActions.filter((action) => action !== "renew_attestation"))(
+  "every response to %s supplies the required fields of an existing form",
+  (action) => {
+    const all = [...responses(action), ...responses(action, "decision/00", 1)];
+    expect(all).not.toEqual([]);
+    for (const { kind, fixed, initial, shared = [], each = [], more = [] } of all) {
+      const fields = forms.get(kind)?.fields ?? [];
+      const used = [...Object.keys({ ...fixed, ...initial }), ...shared, ...each, ...more];
+      expect(
+        formSpec(kind, { by: "" }).inputs.map(({ path }) => path),
+        kind,
+      ).toEqual(expect.arrayContaining(used));
+      expect(
+        fields.filter(({ path, required }) => required && !used.includes(path)),
+        kind,
+      ).toEqual([]);
+    }
+  },
+);
 
 test.each(["hold", "settle", "sign_contract", "pay_clearing"])("%s requires an amount", (action) => {
   const next = task(action, [], undefined, { milestone: 1 });
@@ -153,7 +145,7 @@ describePages("tasks", (pages) => {
   const open = (view: View = {}, given: Answers = answers, at = "#/tasks") =>
     pages.open(`#/sign-in/abc?next=${encodeURIComponent(at)}`, given, view);
 
-  test("counts tasks, marks overdue ones and sorts by deadline", async () => {
+  test("counts tasks, marks overdue ones and puts the oldest first", async () => {
     const page = await open();
     await page.locator(".key-figures", { hasText: /Open tasks\s*4\s*Overdue\s*1\s*Due/ }).waitFor();
     const rows = await page.getByRole("table").first().getByRole("row").allInnerTexts();
@@ -247,7 +239,7 @@ describePages("tasks", (pages) => {
   );
 
   test("links drafts to the inbox, also from their former address", async () => {
-    const drafts = linkedActions.map((action, index) => ({
+    const drafts = ["sign_draft", "submit_draft", "redraft"].map((action, index) => ({
       ...subject(`approval/ap-${index}`, {}),
       tasks: [task(action, [reader])],
     }));

@@ -23,7 +23,7 @@ const homonyms = Object.values({
     "granted 同意共享, refuse 拒绝, refuse the request 拒绝共享, refused 拒绝共享",
   "the official wording of registration and admission":
     "description 登记信息, refused 不予登记, refused 已驳回, rejected 不成立",
-  "the verb for a key, a seizure or a listing": "revoke 吊销, revoked 已吊销, stopped 已终止, withdraw 摘牌",
+  "the verb for a key or a seizure": "revoke 吊销, revoked 已吊销, stopped 已终止",
   "an application, not a signature request": "request 申请, view request 查看申请",
   "a buyer's enquiry, not a sharing request": "request data 提交数据需求",
   "a column of a statement": "account 账号, description 摘要",

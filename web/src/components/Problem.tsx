@@ -6,6 +6,7 @@ import { Button } from "./Button.tsx";
 import { ErrorCode } from "./ErrorCode.tsx";
 import { EnglishDetail } from "./errors/EnglishDetail.tsx";
 import { sentenceCase, useExplain, withFullStop } from "./errors/explain.ts";
+import { forCustomers } from "./errors/for_customers.ts";
 import { Loading } from "./Loading.tsx";
 import { PageHeader } from "./PageHeader.tsx";
 import { words } from "./words.ts";
@@ -72,7 +73,7 @@ export function useProblemText(problem: ProblemDetails | undefined): ProblemText
   const detail = sentenceCase(withFullStop(cause));
   if (problem.code === "E_NOT_FOUND" && !original) return { sentence: say.notFound, remedy: detail };
   // A problem without a remedy has the fix in its detail.
-  const parts = [detail, (problem.remedy || original) && remedy];
+  const parts = [detail, (problem.remedy || original) && forCustomers(remedy ?? "")];
   return { sentence: title, remedy: parts.filter(Boolean).join(isEnglish ? " " : ""), original };
 }
 

@@ -30,7 +30,7 @@ export interface TableProps<Row> {
   /** Adds a CSV download of all rows, with this file name and no extension. */
   readonly file?: string | undefined;
   /** The content of the CSV file, if it has other columns than the table. */
-  readonly csv?: () => string;
+  readonly csv?: () => string | Promise<string>;
   /** For a file whose released form is English: the same in Chinese, which a Chinese page offers beside it. */
   readonly chineseCsv?: () => string;
   /** A message, or an <EmptyState>, for a table without rows. */
@@ -73,14 +73,15 @@ export function Table<Row>(props: TableProps<Row>) {
   const name = useId();
   const say = words();
   const isLong = rows.length > Math.min(pageSize, 10) && columns.some(textOf);
-  const save = () => downloadText(`${file}.csv`, "text/csv", csv?.() ?? csvText(csvRows(columns, rows)));
+  const save = async () =>
+    downloadText(`${file}.csv`, "text/csv", await (csv?.() ?? csvWithNames(columns, rows)));
   useEffect(() => {
     if (isLoading && isCurrent) more?.();
   }, [isLoading, isCurrent, more]);
   useEffect(() => {
     if (!isSaving || more) return;
     setSaving(false);
-    save();
+    void save();
   }, [isSaving, more]);
   useEffect(() => props.onShown?.(items), [items[0], items.at(-1), items.length, matching]);
   // The roles are explicit because browsers drop them when a table is laid out as blocks.
@@ -186,6 +187,14 @@ const sortIcons = { ascending: ArrowUp, descending: ArrowDown };
 
 const classOf = <Row,>({ figures, isMinor }: Column<Row>) =>
   `${figures ? "figures" : ""} ${isMinor ? "minor" : ""}`;
+
+async function csvWithNames<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): Promise<string> {
+  const further = columns.flatMap(({ csv, moreCsv }) => (csv && moreCsv) || []);
+  const cellsOf = (row: Row) =>
+    Promise.all(further.map(async ([, cell]) => textCell((await cell(row)) ?? "")));
+  const added = [further.map(([heading]) => heading), ...(await Promise.all(rows.map(cellsOf)))];
+  return csvText(csvRows(columns, rows).map((line, at) => [...line, ...(added[at] ?? [])]));
+}
 
 export function csvRows<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[][] {
   const saved = columns.filter((column) => column.csv);

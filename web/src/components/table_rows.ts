@@ -12,6 +12,11 @@ export interface Column<Row> {
   readonly heading?: string;
   /** The cell in the CSV file, which omits columns without it. */
   readonly csv?: (row: Row) => string;
+  /** Further CSV columns, such as the name for an id. They follow all others, which programs may read by position. */
+  readonly moreCsv?: readonly (readonly [
+    heading: string,
+    cell: (row: Row) => string | Promise<string | undefined>,
+  ])[];
   /** The text to sort and filter by, if it differs from `csv`: for example, a name that must be loaded. */
   readonly text?: (row: Row) => string | Promise<string>;
   /** Hidden on a phone. */

@@ -5,9 +5,10 @@ import { Stepper } from "../components/Stepper.tsx";
 import { Actors } from "../ledger/deal/Actors.tsx";
 import { type Milestone, monthOf } from "../ledger/deal/contract.ts";
 import type { Next } from "../ledger/deal/next.ts";
-import { outcomeLabel, taskName } from "../ledger/deal/words.ts";
+import { meanwhileText } from "../ledger/deal/Wait.tsx";
+import { words as dealWords, outcomeLabel, taskName } from "../ledger/deal/words.ts";
 import { missingText } from "../ledger/security/words.ts";
-import { lastMoment } from "../time.ts";
+import { day, lastMoment } from "../time.ts";
 import { words } from "./words.ts";
 
 /** Each stage, with the statuses in which it is the current one. */
@@ -67,6 +68,8 @@ export function NextAction({
       {say.responsible(<Actors of={task} reader={reader} />)}
       {due_ms && (overdue ? say.wasDue : say.due)(lastMoment(Number(due_ms)))}
       {otherwise && !blocked && (overdue ? say.now : say.afterwards)(outcomeLabel(otherwise))}
+      {task.since_ms && !optional && dealWords().since(day(task.since_ms))}
+      {meanwhileText(task) && ` ${withFullStop(meanwhileText(task))}`}
       {blocked && <Obstacle of={blocked} />}
     </Banner>
   );

@@ -4,12 +4,12 @@ import type { RelatedSubject } from "../api_types.ts";
 import type { AccountAt } from "../funds/address.ts";
 import { allRows } from "../ledger/all_pages.ts";
 import type { Contract } from "../ledger/deal/contract.ts";
-import { disputeAbout, openDisputes } from "../ledger/deal/disputed.ts";
 import type { AnyLicence } from "../ledger/deal/licence.ts";
 import { loadTasks } from "../ledger/deal/next.ts";
 import { orderNumber } from "../ledger/deal/order_number.ts";
-import { ledgerTime, relatedPath, relatedTo } from "../ledger/queries.ts";
-import { dealStatus, isInProgress } from "./status.tsx";
+import { relatedPath, relatedTo } from "../ledger/queries.ts";
+import { standingOf } from "../ledger/standing.ts";
+import { isInProgress } from "./status.tsx";
 import { dealTasks } from "./tasks.ts";
 
 type Terms = Shape<"OrderState"> | Contract;
@@ -23,33 +23,33 @@ export const licenceKinds = ["licence", "grant"];
 
 /** What the reader's deals in progress are waiting for. */
 export async function loadPending(oid: string, signal: AbortSignal) {
-  const [pending, disputes, nowMs] = await Promise.all([
+  const [pending, disputes] = await Promise.all([
     loadTasks<Terms>({ kind: "order,contract" }, signal),
-    openDisputes(oid, signal),
-    ledgerTime(signal),
+    loadTasks<Terms>({ kind: "dispute", of: `org/${oid}` }, signal),
   ]);
   const tasks = new Map<string, Awaited<ReturnType<typeof dealTasks>>>();
-  for (const task of await dealTasks(pending, disputes, { reader: oid, nowMs }, signal))
+  for (const task of await dealTasks([...disputes, ...pending], oid, signal))
     tasks.set(task.deal, [...(tasks.get(task.deal) ?? []), task]);
-  return { oid, nowMs, disputes, tasks, open: new Map(pending.map((subject) => [subject.id, subject])) };
+  return { oid, tasks };
 }
 
 /** One row per deal: its contract or, until there is one, its purchase order. */
 const hasRow = ({ fields }: RelatedSubject<Terms>) => fields.status !== "contracted";
 
-export const progressOf = (id: string, fields: Terms, { nowMs, disputes, tasks, open }: Pending) => ({
-  status: dealStatus(open.get(id)?.fields ?? fields, Boolean(disputeAbout(disputes, id)), nowMs),
-  tasks: tasks.get(id) ?? [],
+export const progressOf = (subject: RelatedSubject<Terms>, { tasks }: Pending) => ({
+  status: standingOf(subject),
+  netMinor: subject.deal?.net_minor ?? subject.fields.total_minor,
+  tasks: tasks.get(subject.id) ?? [],
 });
 
 export function orderSides(subjects: readonly RelatedSubject<Terms>[], pending: Pending) {
-  const rows = subjects.filter(hasRow).map(({ id, subject, fields, last }) => ({
-    ...fields,
-    ...progressOf(id, fields, pending),
-    id,
-    subject,
-    number: orderNumber({ id, fields }),
-    updatedMs: last.time_ms,
+  const rows = subjects.filter(hasRow).map((one) => ({
+    ...one.fields,
+    ...progressOf(one, pending),
+    id: one.id,
+    subject: one.subject,
+    number: orderNumber(one),
+    updatedMs: one.last.time_ms,
   }));
   return {
     purchases: rows.filter(({ buyer }) => buyer === pending.oid),

@@ -5,11 +5,11 @@ import type { Tone } from "../components/tone.ts";
 import { UserText } from "../components/UserText.tsx";
 import { words as balanceWords } from "../funds/words.ts";
 import { Actors } from "../ledger/deal/Actors.tsx";
-import type { Contract } from "../ledger/deal/contract.ts";
 import { addressOfTask } from "../ledger/deal/task_address.ts";
 import { taskName } from "../ledger/deal/words.ts";
 import { titleSubject, useName } from "../ledger/names.ts";
 import { wordFor } from "../ledger/words.ts";
+import { lastMoment } from "../time.ts";
 import type { DealTask } from "./tasks.ts";
 import { words } from "./words.ts";
 
@@ -23,18 +23,6 @@ const finalTones: Readonly<Record<string, Tone>> = {
 };
 
 export const isInProgress = (status: string) => !(status in finalTones);
-
-export const milestoneStatus = ({ status, rejected }: Contract["milestones"][number]) =>
-  status === "delivering" && rejected ? "redelivering" : status;
-
-/** The status of a purchase order, or of a contract's first unfinished milestone. An open dispute overrides both. */
-export function dealStatus(deal: Shape<"OrderState"> | Contract, isDisputed: boolean, nowMs: number): string {
-  if (isDisputed) return "disputed";
-  if ("milestones" in deal) return deal.milestones.map(milestoneStatus).find(isInProgress) ?? deal.status;
-  // The ledger stores an expiry only with its next block.
-  if (isInProgress(deal.status) && Number(deal.open_until_s) * 1000 <= nowMs) return "expired";
-  return deal.status === "accepted" ? "confirmed" : deal.status;
-}
 
 const tones: Readonly<Record<string, Tone>> = {
   ...finalTones,
@@ -56,8 +44,10 @@ export function ProductName({ id }: { id: string }) {
 export function NextTask({ of: tasks, reader }: { of: readonly DealTask[]; reader: string }) {
   const isOwn = ({ actors, blocked }: DealTask) => actors.includes(reader) && !blocked;
   // Funding a later month early is never the next step of a deal.
-  const task = tasks.find((one) => isOwn(one) && !(one.optional && one.action === "hold")) ?? tasks[0];
+  const task =
+    tasks.find((one) => isOwn(one) && !one.upcoming && !(one.optional && one.action === "hold")) ?? tasks[0];
   if (!task) return "—";
+  if (task.upcoming) return <span class="quiet">{words().notYet(taskName(task.action))}</span>;
   const own = isOwn(task);
   const name = task.topUp ? balanceWords().addFunds : taskName(task.action);
   const say = words();
@@ -75,4 +65,11 @@ export function NextTask({ of: tasks, reader }: { of: readonly DealTask[]; reade
       </div>
     </>
   );
+}
+
+/** Empty unless the deal is a subscription. */
+export function updatesRow(deal: Shape<"Deal"> | undefined) {
+  const say = words();
+  const text = deal?.has_updates ? say.updatesUntil(lastMoment(Number(deal.updates_end_ms))) : say.noUpdates;
+  return [say.updates, deal?.has_updates !== undefined && text] as const;
 }

@@ -34,6 +34,7 @@ export function dealColumn(): Column<OrderRow> {
         <div class="quiet">{row.number}</div>
       </div>
     ),
+    moreCsv: [...(product.moreCsv ?? []), [dealWords().orderNumber, (row) => row.number]],
     text: async (row) => `${await product.text?.(row)} ${row.number}`,
   };
 }
@@ -75,7 +76,7 @@ export function OrderTable({ isSeller = false, reader, held, ...table }: OrderPr
     statusColumn(),
     { title: say.next, show: ({ tasks }) => <NextTask of={tasks} reader={reader} /> },
     { ...dateColumn(words().updated, (row) => row.updatedMs), isMinor: true },
-    amountColumn(held ? words().held : say.total, (row) => held?.get(row.subject) ?? row.total_minor),
+    amountColumn(held ? words().held : say.net, (row) => held?.get(row.subject) ?? row.netMinor),
   ];
   return (
     <Table {...table} columns={columns} empty={<Empty title={words().noOrders} isSeller={isSeller} />} />

@@ -1,10 +1,8 @@
 import { requiredAmount } from "circula";
 import { imported } from "../components/lazy.tsx";
-import { hasReply } from "../disputes/dispute.tsx";
 import { addFundsAddress } from "../funds/address.ts";
 import { availableKey, ownAccounts } from "../funds/load.ts";
 import type { Contract } from "../ledger/deal/contract.ts";
-import { type Dispute, disputeAbout } from "../ledger/deal/disputed.ts";
 import { byDeadline, type Next, type TaskSubject } from "../ledger/deal/next.ts";
 
 export interface DealTask extends Next {
@@ -16,16 +14,17 @@ export interface DealTask extends Next {
   readonly topUp?: string | undefined;
 }
 
-type Subject = TaskSubject<Partial<Pick<Contract, "exchange" | "currency" | "milestones">>>;
+type Subject = TaskSubject<
+  Partial<Pick<Contract, "exchange" | "currency" | "milestones">> & { contract?: string; milestone?: number }
+>;
 
 /** A dispute takes the place of these steps. */
-const disputedActions = ["accept", "settle", "settle_instead"];
+const disputedActions = ["accept", "send_invoice", "settle", "settle_instead"];
 
-/** The next steps of open disputes, then the other duties by deadline, then the optional tasks. */
+/** The steps of open disputes, then the other duties by deadline, then the optional tasks, then the upcoming ones. */
 export async function dealTasks(
   subjects: readonly Subject[],
-  disputes: readonly Dispute[],
-  { reader, nowMs }: { reader: string | undefined; nowMs: number },
+  reader: string | undefined,
   signal: AbortSignal,
 ): Promise<DealTask[]> {
   const isOwnHold = ({ action, actors }: Next) => action === "hold" && actors.includes(reader ?? "");
@@ -39,35 +38,25 @@ export async function dealTasks(
     const missing = required - (account ? BigInt(account.fields.balance_minor) : 0n);
     return missing > 0n ? addFundsAddress({ exchange, currency }, missing) : undefined;
   };
+  const isDisputed = (contract: string, milestone: number | undefined) =>
+    subjects.some(
+      ({ kind, fields }) =>
+        kind === "dispute" && fields.contract === contract && fields.milestone === milestone,
+    );
+  const rank = ({ id, optional, upcoming }: DealTask) =>
+    upcoming ? 3 : optional ? 2 : id.startsWith("dp-") ? 0 : 1;
   const tasks = subjects
     .flatMap((subject) =>
       subject.tasks.map((task) => ({
         ...task,
         id: subject.id,
-        deal: subject.id,
+        deal: subject.kind === "dispute" ? (subject.fields.contract ?? "") : subject.id,
         topUp: isOwnHold(task) ? topUp(subject, task.milestone) : undefined,
       })),
     )
-    .filter(
-      ({ action, id, milestone }) =>
-        !(disputedActions.includes(action) && disputeAbout(disputes, id, milestone)),
-    )
-    .sort((a, b) => Number(a.optional ?? false) - Number(b.optional ?? false) || byDeadline(a, b));
-  return [
-    ...disputes.filter(({ fields }) => fields.status === "open").map((one) => disputeStep(one, nowMs)),
-    ...(reader ? await withRequests(tasks, reader, signal) : tasks),
-  ];
-}
-
-/** The node reports a dispute's duties only to those who owe them, but every party wants to know who is next. */
-function disputeStep({ id, fields }: Dispute, nowMs: number): DealTask {
-  const { contract, claimant, buyer, seller } = fields;
-  const awaitsReply = !hasReply(fields) && nowMs < Number(fields.reply_by_s) * 1000;
-  const due_ms = `${awaitsReply ? fields.reply_by_s : fields.rule_by_s}000`;
-  const step = awaitsReply
-    ? { action: "reply_dispute", actors: [claimant === buyer ? seller : buyer] }
-    : { action: "rule_dispute", actors: [], role: "arbitrator" };
-  return { ...step, id, deal: contract, due_ms, optional: false, overdue: Number(due_ms) <= nowMs };
+    .filter(({ action, id, milestone }) => !(disputedActions.includes(action) && isDisputed(id, milestone)))
+    .sort((a, b) => rank(a) - rank(b) || byDeadline(a, b));
+  return reader ? withRequests(tasks, reader, signal) : tasks;
 }
 
 /** A contract that is already drafted waits only for its missing signers. */

@@ -100,6 +100,7 @@ export function LinkCreated({ link, createdMs, isCopied, children }: LinkProps) 
 
 export interface NewKeyFacts {
   readonly key: string;
+  readonly name: string;
   readonly keyFile: string;
   readonly issuedS: number;
   readonly expiresS: number;

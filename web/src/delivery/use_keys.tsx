@@ -50,6 +50,7 @@ export function useKeys(
     const example = curlExample(url, access, key) ?? (access.folder && rcloneExample(url, subject, key));
     setNewKey({
       key,
+      name: label,
       keyFile,
       issuedS,
       expiresS: issuedS + days * daySeconds,
@@ -71,7 +72,7 @@ export function useKeys(
   ) =>
     setNotice(
       <Banner tone="warning" title={title}>
-        <div class="stack">
+        <div class="stack" ref={(element) => element?.scrollIntoView({ block: "center" })}>
           {effects.map((text) => (
             <p>{text}</p>
           ))}
@@ -101,6 +102,7 @@ export function useKeys(
   const revokeOne = ({ id, name }: NamedKey) =>
     confirm(say.revokeOne(name), [say.revokesOne], async (client) => {
       setKeys(await revokeKey(client, id));
+      setNewKey((shown) => (shown?.name === name ? undefined : shown));
       return say.revokedOne;
     });
   const dismiss = () => {

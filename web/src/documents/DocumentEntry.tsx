@@ -5,6 +5,7 @@ import { Problem } from "../components/Problem.tsx";
 import { fileDigest } from "../file_digest.ts";
 import { readText } from "../identity/input.ts";
 import { useAttempt } from "../identity/use_attempt.ts";
+import { AskButton } from "../portal/AskButton.tsx";
 import { AudienceChoice } from "./AudienceChoice.tsx";
 import { DocumentLink } from "./DocumentLink.tsx";
 import { fault } from "./fault.ts";
@@ -20,16 +21,25 @@ interface Props {
   readonly onUploaded: () => void;
 }
 
-/** A document that its signers can still upload if it is missing. */
+/** A document that its signers can still upload if it is missing, and its other readers can ask for. */
 export function DocumentEntry(props: Props) {
-  const { document } = props.listed;
+  const { document, portal, subject } = props.listed;
   const [isOpen, setOpen] = useState(false);
-  if (document.status !== "missing" || !document.can_upload) return <DocumentLink {...props.listed} />;
+  if (document.status !== "missing" || !(document.can_upload || document.can_ask))
+    return <DocumentLink {...props.listed} />;
   if (isOpen) return <LateUpload {...props} />;
   return (
     <div class="row">
       <DocumentLink {...props.listed} />
-      <Button onClick={() => setOpen(true)}>{words().upload}</Button>
+      {document.can_upload ? (
+        <Button onClick={() => setOpen(true)}>{words().upload}</Button>
+      ) : (
+        <AskButton
+          portal={portal}
+          task={{ action: "upload_document", of: subject, digest: document.digest }}
+          label={words().askFor}
+        />
+      )}
     </div>
   );
 }

@@ -19,9 +19,11 @@ export interface Listed extends Access {
 const digestsAtOnce = 32;
 
 /** Undefined if the portal refuses. */
-async function askFor(portal: Portal, query: Record<string, string>, signal: AbortSignal) {
+async function askFor(portal: Portal, query: { of?: string; digests?: string }, signal: AbortSignal) {
   const path = `/v1/documents?${new URLSearchParams(query)}`;
-  return (await ifReadable(askPortal<{ documents: PortalDocument[] }>(portal, path, { signal })))?.documents;
+  return (
+    await ifReadable(askPortal<{ documents: PortalDocument[] }>(portal, path, { signal, about: query.of }))
+  )?.documents;
 }
 
 /** A draft file has no subject, and a portal does not cover every subject. It may still have uploads for the reader. */

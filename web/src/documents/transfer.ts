@@ -66,7 +66,10 @@ export async function upload(
 /** Returns the file only if it matches the digest. */
 export async function download({ digest, salt = "", name }: PortalDocument, { portal, of, seed }: Access) {
   const path = `/v1/documents/${digest}${of ? `?${new URLSearchParams({ of })}` : ""}`;
-  const response = await fetchFromPortal(portal, path, { seed });
+  const response = await fetchFromPortal(portal, path, {
+    seed,
+    about: of,
+  });
   const bytes = await response.blob().catch(() => Promise.reject(fault("INTERRUPTED", words().interrupted)));
   const file = new File([bytes], uploadName(name ?? digest));
   if ((await fileDigest(file, { salt })) !== digest) throw fault("MISMATCH", words().mismatch);

@@ -70,6 +70,7 @@ export const words = inBothLanguages(
     unreadable: "The file has changed or moved since you chose it. Choose it again.",
     privateKey: (file: string) =>
       `${file} contains a private key, and was not sent. Never give a key file or key backup to anybody. Choose another file.`,
+    askFor: "Ask for it",
     upload: "Upload",
     uploadWhich: "Choose the original file. If its digest is salted, select its .salt file with it.",
     otherFile:
@@ -134,6 +135,7 @@ export const words = inBothLanguages(
     tooLarge: (limit) => `文件超过门户 ${mib(limit)} 的上限，请选择较小的文件。`,
     unreadable: "文件在选择后已被修改或移动，请重新选择。",
     privateKey: (file) => `${file} 含有私钥，未予发送。切勿将密钥文件或密钥备份交给任何人，请另选文件。`,
+    askFor: "请对方补传",
     upload: "补传",
     uploadWhich: "请选择原始文件。如摘要已加盐，请同时选中对应的 .salt 文件。",
     otherFile: "此文件与账本记录的摘要不一致，未予上传。请选择原始文件。",

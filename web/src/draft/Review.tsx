@@ -66,6 +66,8 @@ interface Props extends FormNotes {
   readonly keyChoices?: (names: KeyNames) => ComponentChildren;
   /** Precedes the confirmation. */
   readonly funding?: ComponentChildren;
+  /** Replaces the list of records, for a batch whose page shows them itself. */
+  readonly table?: ComponentChildren;
 }
 
 /** The records, their signers, and the confirmation. A draft with a refusal or a hazard cannot be signed. */
@@ -105,7 +107,7 @@ export function Review(props: Props) {
         {record && <StillFrozen record={record} />}
         {record && <KeyName record={record} names={names} />}
         {record && <PriceUnit record={record} />}
-        {record && <SubscriptionNote record={record} />}
+        {record && <SubscriptionNote record={record} records={records} />}
         {outcome && <Consequences outcome={outcome} />}
         {outcome && !isAccepted(outcome) && <Refusal {...outcome} state={state} actions={remove} />}
         {isReceived && record && outcome && isAccepted(outcome) && (
@@ -166,7 +168,7 @@ export function Review(props: Props) {
           <PaymentSummary of={payment} state={state} nowMs={Number(of.context.times.createdAtMs)} />
           <AgreedPrice records={records} state={state} isBrief />
           {records.map((record) => [
-            <SubscriptionNote record={record} />,
+            <SubscriptionNote record={record} records={records} />,
             <RecordDocuments record={record} chosen={props.chosen} />,
           ])}
           {forecast.map((outcome) => [
@@ -188,6 +190,7 @@ export function Review(props: Props) {
       </div>
     );
   }
+  if (props.table) return <>{[warnings, props.table, records.length > 0 && confirmation]}</>;
   return (
     <Columns side={signers}>
       <Section title={reviewWords().review(records.length)}>
@@ -333,7 +336,7 @@ function Confirmation(
           )}
         </>
       )}
-      {missing.length > 0 && !(payment && isSite) && (
+      {missing.length > 0 && fileButtons && !(payment && isSite) && (
         <Disclosure title={say.byFile} open={cannotSign || (!context.hasInbox && !action && !isUnlocking)}>
           <p>{say.byFileHow}</p>
           <div class="actions">{fileButtons}</div>

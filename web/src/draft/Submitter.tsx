@@ -12,6 +12,8 @@ import { words } from "./words.ts";
 export interface Job {
   /** Submitted in order, until one fails. */
   readonly envelopes: readonly SignedEnvelope[];
+  /** A failure does not stop the other envelopes. */
+  readonly isIndependent?: boolean;
   /** Absent for an envelope from an earlier page. */
   readonly reviewed?: readonly LedgerRecord[];
   /** The keys that have yet to sign afterwards. */
@@ -33,10 +35,11 @@ export function Submitter({ children, onAccepted, onRequested, onRefused, onward
   const [isDelayed, setDelayed] = useState(false);
   const root = useRef<HTMLDivElement>(null);
 
-  const run = async ({ envelopes, reviewed }: Job, signal: AbortSignal) => {
+  const run = async ({ envelopes, reviewed, isIndependent }: Job, signal: AbortSignal) => {
     const all: Outcome[] = [];
     for (const envelope of envelopes) {
-      if (all.every(isAccepted)) all.push(...(await send(envelope, signal, () => setDelayed(true))));
+      if (isIndependent || all.every(isAccepted))
+        all.push(...(await send(envelope, signal, () => setDelayed(true))));
     }
     setOutcomes(all);
     if (!reviewed) return;

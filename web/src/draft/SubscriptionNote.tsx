@@ -3,13 +3,17 @@ import { parseObjectId } from "circula/internal";
 import { SubscriptionSchedule } from "../ledger/deal/SubscriptionSchedule.tsx";
 import { isSubscription } from "../ledger/deal/subscription.ts";
 import { useLoaded } from "../loaded.ts";
+import { contractIn } from "./price_change.ts";
 import { cachedProof } from "./prove_names.ts";
 import { bodyOf } from "./requests.ts";
 
 const hexOf = (id: string) => toHex(parseObjectId(id).id);
 
-async function scheduleIn(record: LedgerRecord) {
-  const { order, licence, milestones = [], cure_days } = bodyOf({ record }, "Contract")?.sign ?? {};
+async function scheduleIn(record: LedgerRecord, records: readonly LedgerRecord[]) {
+  const { sign, amend } =
+    contractIn([record, ...records.filter((one) => bodyOf({ record: one }, "Contract")?.amend)]) ?? {};
+  const { order, licence, cure_days } = sign ?? {};
+  const milestones = amend?.milestones ?? sign?.milestones ?? [];
   if (!order) return undefined;
   const ordered = (await cachedProof(`order/${hexOf(order)}`))?.fields as Shape<"OrderState"> | undefined;
   const version =
@@ -27,7 +31,13 @@ async function scheduleIn(record: LedgerRecord) {
 }
 
 /** Explains a contract's milestones if they are a subscription. That depends on the product, so the summary cannot. */
-export function SubscriptionNote({ record }: { record: LedgerRecord }) {
-  const schedule = useLoaded(() => scheduleIn(record), [toHex(record.id)]).value;
+export function SubscriptionNote({
+  record,
+  records,
+}: {
+  record: LedgerRecord;
+  records: readonly LedgerRecord[];
+}) {
+  const schedule = useLoaded(() => scheduleIn(record, records), [toHex(record.id)]).value;
   return schedule ? <SubscriptionSchedule {...schedule} /> : null;
 }

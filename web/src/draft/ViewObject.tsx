@@ -4,6 +4,7 @@ import { to } from "../address.ts";
 import { ask } from "../api.ts";
 import { Button } from "../components/Button.tsx";
 import { subjectKindLabel } from "../ledger/labels/labels.ts";
+import { subjectFields } from "../ledger/queries.ts";
 import { subjectAddress, subjectKey } from "../ledger/subject_address.ts";
 import { useLoaded } from "../loaded.ts";
 import { createdBy } from "./created.ts";
@@ -25,6 +26,9 @@ async function objectOf(record: LedgerRecord, signal: AbortSignal): Promise<stri
   const view = bodyType && body ? JSON.stringify(toView(bodyType, body)) : "";
   const [, named] =
     /":"([a-z]{2}-[0-9a-z]{26})"/.exec(view) ?? /"(?:oid|organisation)":"(\w+)"/.exec(view) ?? [];
+  // A field that can name an asset or a product has no kind of its own.
+  const product = named?.startsWith("as-") && `product/pd${named.slice(2)}`;
+  if (!created && product && (await subjectFields(product, signal))) return product;
   return created ?? (named && subjectKey(named)) ?? changed[0] ?? null;
 }
 

@@ -1,17 +1,10 @@
 // Converts one typed value to the form that the SDK's bodyFromForm() accepts.
 
 import { type Json, LedgerError, referenceDigest, toHex } from "circula";
-import {
-  isOrganisationCode,
-  objectKinds,
-  parseObjectId,
-  parseTime,
-  parseUnitPrice,
-  timeText,
-} from "circula/internal";
+import { isOrganisationCode, objectKinds, parseObjectId, parseTime, timeText } from "circula/internal";
 import { count, figure } from "../amount.ts";
 import { isObjectId } from "../ledger/subject_address.ts";
-import { decimalsOf, halfWidth, readAmount, readCount, readPercent } from "../numbers.ts";
+import { decimalsOf, halfWidth, readAmount, readCount, readPercent, readUnitPrice } from "../numbers.ts";
 import type { Input } from "./model.ts";
 import { words } from "./words.ts";
 
@@ -49,7 +42,7 @@ export function readText(input: Input, text: string, currency: string): Json {
       return positive(readAmount(text, currency) ?? refuse(say.badAmount(example)));
     }
     case "unit_price":
-      return attempt(() => parseUnitPrice(plain, currency), say.badAmount("0.0007"));
+      return readUnitPrice(text, currency) ?? refuse(say.badAmount("0.0007"));
     case "ppm":
       return readPercent(text) ?? refuse(say.badPercent);
     case "number": {

@@ -1,7 +1,7 @@
 // The lists from which values are picked.
 
-import { fieldsOf, ledgerTerms, Parameters, recordTypes, type Shape, Terms, TitleTerms } from "circula";
-import { currencyDecimals, hasOutageGrace, isOrganisationCode } from "circula/internal";
+import { fieldsOf, Parameters, recordTypes, type Shape, Terms, TitleTerms } from "circula";
+import { basicTerms, currencyDecimals, hasOutageGrace, isOrganisationCode } from "circula/internal";
 import { count, currencyName } from "../amount.ts";
 import { ask } from "../api.ts";
 import type { RelatedSubject, SearchAnswer } from "../api_types.ts";
@@ -44,7 +44,7 @@ export const sizeClasses: Source = {
 };
 
 export const codes = (list: "purposes" | "categories"): Source => ({
-  list: () => Object.entries(ledgerTerms[language()][list]).map(([code, text]) => [code, capitalised(text)]),
+  list: () => Object.entries(basicTerms[language()][list]).map(([code, text]) => [code, capitalised(text)]),
   other: "enterCode",
 });
 
@@ -165,9 +165,13 @@ export function objects(...kinds: string[]): Source {
       const pages = await Promise.all(
         paths.map((path) => firstPage<SubjectFields>(`${path}&limit=${maxObjects}`)),
       );
+      // Each kind gets its turn, so that the limit cannot exclude one.
+      const [open = [], own = [], ...others] = pages;
+      const inTurn = others
+        .flatMap((page) => page.map((one, at) => ({ one, at })))
+        .sort((a, b) => a.at - b.at);
       const found = new Map(
-        pages
-          .flat()
+        [...open, ...own, ...inTurn.map(({ one }) => one).filter(({ fields }) => fields.status !== "refused")]
           .filter(({ id }) => !id.includes("/"))
           .map(({ id, fields }) => [id, fields]),
       );

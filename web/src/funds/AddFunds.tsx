@@ -8,6 +8,7 @@ import { UserText } from "../components/UserText.tsx";
 import { organisationColumn, textColumn } from "../ledger/columns.tsx";
 import { publicSubjects, subjectFields } from "../ledger/queries.ts";
 import { useLoaded } from "../loaded.ts";
+import { AskButton } from "../portal/AskButton.tsx";
 import { type Portal, portals } from "../portal/client.ts";
 import { ExchangeContact, OperatorName } from "../portal/Operator.tsx";
 import type { AccountAt } from "./address.ts";
@@ -91,6 +92,7 @@ export function AddFunds({ oid, at, missing, isBrief }: Props) {
             ]}
           />
           <p class="quiet">{say.unproven}</p>
+          <AskButton portal={portal} task={{ action: "credit_transfer" }} label={say.transferred} />
         </Section>
       ))}
       {!isBrief && (

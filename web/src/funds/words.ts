@@ -33,6 +33,7 @@ export const words = inBothLanguages(
     availableAt: (amount: string, exchange: Part) => [`You have ${amount} available at `, exchange, "."],
     shortfall: (amount: string) => `Your balance at this exchange is ${amount} too low`,
     toTransfer: (amount: string) => `Transfer at least ${amount}`,
+    transferred: "I have made the transfer",
     byTransfer: "Pay by bank transfer",
     steps: {
       ask: "Ask the exchange named below for its bank account number, which the ledger does not store.",
@@ -88,6 +89,7 @@ export const words = inBothLanguages(
     availableAt: (amount, exchange) => ["您在", exchange, `的可用余额为 ${amount}。`],
     shortfall: (amount) => `余额不足，还差 ${amount}`,
     toTransfer: (amount) => `至少需转入 ${amount}`,
+    transferred: "我已转账",
     byTransfer: "通过银行转账入金",
     steps: {
       ask: "请向下列交易机构索取收款账号，账本不保存该信息。",

@@ -18,7 +18,7 @@ const statuses: Partial<Record<Tone, readonly string[]>> = {
   ],
   pending: ["applied", "notice", "open", "pending", "placed", "ordered", "funded", "delivered", "proposed"],
   frozen: ["frozen", "suspended", "suspended_at_exchange"],
-  warning: ["disputed", "returned"],
+  warning: ["disputed", "returned", "over_cap"],
   down: ["refused", "rejected", "revoked", "failed", "declined"],
 };
 

@@ -8,6 +8,7 @@ import { UserText } from "../components/UserText.tsx";
 import { isoDay, isoMoment, type Milliseconds, shortDay } from "../time.ts";
 import { Organisation, TitleName } from "./NameLinks.tsx";
 import { nameOf, titleSubject } from "./names.ts";
+import { words } from "./words.ts";
 
 type Getter<Row, Value> = (row: Row) => Value | undefined;
 
@@ -46,6 +47,7 @@ export const organisationColumn = <Row,>(title: string, get: Getter<Row, string>
   title,
   show: mapped(get, (oid) => <Organisation oid={oid} />),
   csv: mapped(get, String),
+  moreCsv: [[words().nameOf(title), mapped(get, (oid) => nameOf(`org/${oid}`))]],
   text: mapped(get, (oid) => searchText(`org/${oid}`, oid)),
 });
 
@@ -54,6 +56,7 @@ export const titleColumn = <Row,>(title: string, get: Getter<Row, string>, page 
   title,
   show: mapped(get, (id) => <TitleName id={id} page={page} />),
   csv: mapped(get, String),
+  moreCsv: [[words().nameOf(title), mapped(get, (id) => nameOf(titleSubject(id)))]],
   text: mapped(get, (id) => searchText(titleSubject(id), id)),
 });
 

@@ -1,9 +1,10 @@
 // The ledger's own terms, in the official words of each language, for all pages.
 
-import { choiceLabel, ledgerTerms } from "circula";
+import { choiceLabel } from "circula";
+import { basicTerms } from "circula/internal";
 import { inBothLanguages, language } from "../language.ts";
 
-const { en, zh } = ledgerTerms;
+const { en, zh } = basicTerms;
 
 export const words = inBothLanguages(
   {
@@ -13,6 +14,7 @@ export const words = inBothLanguages(
     listingTerms: "Listing terms",
     payPerCall: "Pay per call",
     minorUnits: (amount: string) => `${amount} minor units`,
+    nameOf: (column: string) => `${column} name`,
     yes: "yes",
     no: "no",
     rights: { holding: en.rights.H, use: en.rights.U, operation: en.rights.O },
@@ -30,6 +32,7 @@ export const words = inBothLanguages(
       lapsed: "lapsed",
       listed: "listed",
       upcoming: "not started",
+      over_cap: "above the price cap",
       ordered: "requested",
       counted: "approved",
     },
@@ -57,6 +60,7 @@ export const words = inBothLanguages(
     listingTerms: "挂牌条款",
     payPerCall: "按量计费",
     minorUnits: (amount) => `${amount}（最小货币单位）`,
+    nameOf: (column) => `${column}名称`,
     yes: "是",
     no: "否",
     rights: { holding: zh.rights.H, use: zh.rights.U, operation: zh.rights.O },
@@ -74,6 +78,7 @@ export const words = inBothLanguages(
       lapsed: "已失效",
       listed: zh.terms.listed,
       upcoming: "未开始",
+      over_cap: "超出上限收费标准",
       ordered: "已申请",
       counted: zh.terms.counted,
     },
@@ -104,7 +109,7 @@ export function wordFor(list: Readonly<Record<string, string>>, name: string | u
 
 /** The label of a standard purpose or category. */
 export function codeLabel(list: "purposes" | "categories", code: string): string | undefined {
-  const labels: Readonly<Record<string, string>> = ledgerTerms[language()][list];
+  const labels: Readonly<Record<string, string>> = basicTerms[language()][list];
   return Object.hasOwn(labels, code) ? labels[code] : undefined;
 }
 

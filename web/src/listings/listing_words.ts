@@ -21,6 +21,8 @@ export const words = inBothLanguages(
     signInToBuy: "Sign in to buy",
     orderInstead: "Place an order instead",
     needsOrder: "The standing offer does not cover this purchase. The seller can still accept an order.",
+    overCap:
+      "The price exceeds its cap. Until the seller lowers it, only orders for a public purpose are accepted.",
     unavailable: "Temporarily unavailable",
     lacksFiles: "This product cannot be bought until its seller uploads its files to the exchange.",
     noOffer: "This listing has no standing offer, so nothing was bought. You can place an order.",
@@ -158,6 +160,7 @@ export const words = inBothLanguages(
     signInToBuy: "登录后购买",
     orderInstead: "改为下单",
     needsOrder: "公开要约不适用于本次购买。您仍可下单，由卖方决定是否接受。",
+    overCap: "价格高于上限收费标准。卖方降价之前，仅接受用于公共目的的订单。",
     unavailable: "暂不可购买",
     lacksFiles: "卖方将文件上传至数据交易机构之前，此产品暂不可购买。",
     noOffer: "此挂牌目前没有公开要约，本次未成交。您可以改为下单。",

@@ -10,13 +10,6 @@ import { words } from "./listing_words.ts";
 
 export type Offer = Shape<"ListingState">;
 
-/** The stored status does not reflect the start date, and can lag behind the end date. */
-export function statusAt({ status, from_s, to_s }: Offer, nowMs: number): string {
-  if (status !== "listed") return status;
-  if (to_s !== "0" && Number(to_s) * 1000 <= nowMs) return "expired";
-  return Number(from_s) * 1000 > nowMs ? "upcoming" : status;
-}
-
 interface PriceProps {
   readonly of: Offer;
   readonly unit?: Shape<"ProductUnit"> | undefined;

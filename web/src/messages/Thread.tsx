@@ -12,13 +12,13 @@ import type { Access } from "../documents/transfer.ts";
 import { Organisation } from "../ledger/NameLinks.tsx";
 import { listed } from "../listed.ts";
 import { useLoaded } from "../loaded.ts";
-import { askPortal, type Portal } from "../portal/client.ts";
+import type { Portal } from "../portal/client.ts";
 import type { Message } from "../portal/types.ts";
 import { moment } from "../time.ts";
 import { Composer } from "./Composer.tsx";
 import { Offers } from "./Offers.tsx";
 import { loadPricing } from "./pricing.ts";
-import { portalOfThread, readThread, threadPath } from "./threads.ts";
+import { askThread, portalOfThread } from "./threads.ts";
 import { readEvent } from "./unread.ts";
 import { type Send, useSender } from "./use_sender.ts";
 import { words } from "./words.ts";
@@ -58,7 +58,7 @@ function Conversation({
   const { value, problem, again } = useLoaded(
     async (signal) => {
       const portal = given ?? (await portalOfThread(id, signal));
-      return { portal, thread: await readThread(portal, id, { signal, seed }) };
+      return { portal, thread: await askThread(portal, id, { signal, seed }) };
     },
     [],
     { everyMs: refreshMs },
@@ -71,7 +71,7 @@ function Conversation({
   useEffect(() => {
     if (!value?.thread.can_write || !seen) return;
     // If this fails, the thread merely stays unread.
-    askPortal(value.portal, `${threadPath(id)}/read`, { json: { seq: seen }, seed }).then(
+    askThread(value.portal, id, { json: { seq: seen }, seed }, "/read").then(
       () => dispatchEvent(new Event(readEvent)),
       () => undefined,
     );
@@ -122,7 +122,7 @@ function Conversation({
 
 /** Empty unless the enquiry has messages that the reader may open. */
 function EnquiryLink({ id, portal }: { id: string; portal: Portal }) {
-  const { value } = useLoaded((signal) => readThread(portal, id, { signal }), [id]);
+  const { value } = useLoaded((signal) => askThread(portal, id, { signal }), [id]);
   if (!value?.messages.length) return null;
   return (
     <p>

@@ -1,11 +1,11 @@
 import { hasPortal } from "../documents/with_portal.tsx";
 import { ifReadable } from "../ledger/queries.ts";
-import { portalOfThread, readThread } from "./threads.ts";
+import { askThread, portalOfThread } from "./threads.ts";
 
 /** The total that the two sides last agreed in an order's thread. Rejects if the portal is down. */
 export async function agreedTotal(order: string, signal?: AbortSignal): Promise<bigint | undefined> {
   if (!(await hasPortal())) return undefined;
-  const thread = await ifReadable(readThread(await portalOfThread(order, signal), order, { signal }));
+  const thread = await ifReadable(askThread(await portalOfThread(order, signal), order, { signal }));
   return thread?.agreed && BigInt(thread.agreed.total_minor);
 }
 

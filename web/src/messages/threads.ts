@@ -5,8 +5,6 @@ import { ifReadable } from "../ledger/queries.ts";
 import { askPortal, type Portal, type PortalRequest } from "../portal/client.ts";
 import type { Thread, ThreadList } from "../portal/types.ts";
 
-export const threadPath = (id: string) => `/v1/threads/${encodeURIComponent(id)}`;
-
 /** The portal that already has the thread, or else the one in which it would start. */
 export async function portalOfThread(id: string, signal?: AbortSignal): Promise<Portal> {
   const [first, ...others] = await portalsOf(id);
@@ -18,5 +16,8 @@ export async function portalOfThread(id: string, signal?: AbortSignal): Promise<
   return first;
 }
 
-export const readThread = (portal: Portal, id: string, options: PortalRequest) =>
-  askPortal<Thread>(portal, threadPath(id), options);
+export const askThread = (portal: Portal, id: string, options: PortalRequest, suffix = "") =>
+  askPortal<Thread>(portal, `/v1/threads/${encodeURIComponent(id)}${suffix}`, {
+    ...options,
+    about: `thread/${id}`,
+  });

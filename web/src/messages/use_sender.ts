@@ -1,8 +1,7 @@
 import { toHex } from "circula";
 import { useRef } from "preact/hooks";
-import { askPortal, type Portal } from "../portal/client.ts";
-import type { Thread } from "../portal/types.ts";
-import { threadPath } from "./threads.ts";
+import type { Portal } from "../portal/client.ts";
+import { askThread } from "./threads.ts";
 
 export interface NewMessage {
   readonly text?: string;
@@ -20,7 +19,7 @@ export function useSender(id: string, seed: Uint8Array | undefined, onSent: () =
     const key = JSON.stringify(message);
     const nonce = nonces.current.get(key) ?? toHex(crypto.getRandomValues(new Uint8Array(16)));
     nonces.current.set(key, nonce);
-    await askPortal<Thread>(portal, threadPath(id), { json: { ...message, nonce }, seed });
+    await askThread(portal, id, { json: { ...message, nonce }, seed });
     nonces.current.delete(key);
     onSent();
   };

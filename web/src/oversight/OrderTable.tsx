@@ -89,7 +89,7 @@ export function OrderStatus({ of: order }: { of: Order }) {
 
 export function OrderFacts({ of: order }: { of: Order }) {
   const say = words();
-  const { regulator, freeze, from_s } = order.fields;
+  const { regulator, freeze, from_s, lifted_by, lifted_because } = order.fields;
   return (
     <Section>
       <Facts
@@ -98,6 +98,8 @@ export function OrderFacts({ of: order }: { of: Order }) {
           [say.regulator, <Organisation oid={regulator} />],
           [say.reason, <UserText text={freeze.reason ?? ""} />],
           [say.issued, day(Number(from_s) * 1000)],
+          [say.liftedBy, lifted_by && <Organisation oid={lifted_by} />],
+          [say.liftReason, lifted_because && <UserText text={lifted_because} />],
           [say.erasureDeadline, order.recall && lastValid(order.recall.fields.erase_by_s)],
         ]}
       />

@@ -3,10 +3,10 @@
 import type { ComponentChildren } from "preact";
 import { to } from "../address.ts";
 import { Banner } from "../components/Banner.tsx";
-import { Button } from "../components/Button.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { language } from "../language.ts";
 import { useLoaded } from "../loaded.ts";
+import { rememberChosenListing } from "./chosen_listing.ts";
 import { type Portal, portals, usePortal } from "./client.ts";
 import { words } from "./words.ts";
 
@@ -60,7 +60,15 @@ export function Invitation() {
   const say = words();
   const invitation = inLanguage(portal.invitation);
   return (
-    <Banner tone="info" title={say.notMember} actions={<Button href={to("join")}>{say.apply}</Button>}>
+    <Banner
+      tone="info"
+      title={say.notMember}
+      actions={
+        <a class="button" href={to("join")} onClick={rememberChosenListing}>
+          {say.apply}
+        </a>
+      }
+    >
       {invitation && <UserText text={invitation} most={500} />}
     </Banner>
   );

@@ -101,6 +101,8 @@ export interface PortalRequest {
   readonly signal?: AbortSignal | undefined;
   /** Signs the token with an applicant's key, instead of using the session's. */
   readonly seed?: Uint8Array | undefined;
+  /** The key of the subject that the request concerns, or "thread/ID". */
+  readonly about?: string | undefined;
 }
 
 export async function askPortal<Answer>(
@@ -126,6 +128,22 @@ export async function fetchFromPortal(
   path: string,
   options: PortalRequest = {},
 ): Promise<Response> {
+  const { about, headers, signal } = options;
+  try {
+    return await sendSignedIn(portal, path, options);
+  } catch (fault) {
+    if (!about || !hasCode(fault, "E_NOT_PARTY")) throw fault;
+    const key = about.replace("thread/sh-", "share/sh-").replace("thread/tr-", "title_request/tr-");
+    if (key.startsWith("thread/")) throw fault;
+    // The operator may be no party. Only the subject's readers know this value, with which it can ask the node about them.
+    const { history_root } = await ask<Subject<unknown>>(`/v1/subjects/${key}`, {
+      ...(signal && { signal }),
+    }).catch(() => Promise.reject(fault));
+    return sendSignedIn(portal, path, { ...options, headers: { ...headers, "Circula-Pass": history_root } });
+  }
+}
+
+async function sendSignedIn(portal: Portal, path: string, options: PortalRequest): Promise<Response> {
   const { seed } = options;
   const token = seed
     ? await (await imported(import("./applicant_token.ts"))).portalToken(portal.url, seed)

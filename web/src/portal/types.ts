@@ -47,6 +47,7 @@ export interface PortalDocument {
   readonly uploaded_by?: string;
   readonly salt?: string;
   readonly can_upload?: boolean;
+  readonly can_ask?: boolean;
 }
 
 /** `GET /v1/threads`. */

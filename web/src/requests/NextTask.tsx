@@ -4,11 +4,11 @@ import { ViewObject } from "../draft/ViewObject.tsx";
 import { taskName } from "../ledger/deal/words.ts";
 import { useLoaded } from "../loaded.ts";
 import { loadQueue, refresh } from "../tasks/queue.ts";
-import { isActionable, workAddress } from "../tasks/task.ts";
+import { isActionable, oldestFirst, type Task, workAddress } from "../tasks/task.ts";
 import type { LoadedRequest } from "./load.ts";
 import { words } from "./words.ts";
 
-/** Leads to the reader's task on the signed object, or else to that object and the reader's most urgent task. */
+/** Leads to the reader's task on the signed object, or else to that object and the oldest request of the same kind. */
 export function NextTask({ after: { context, group, request } }: { after: LoadedRequest }) {
   const queue = useLoaded((signal) => loadQueue(context.oid, signal), [context.oid], refresh);
   if (!queue.value && !queue.problem) return null;
@@ -18,7 +18,8 @@ export function NextTask({ after: { context, group, request } }: { after: Loaded
   );
   // A request and the object that its record creates differ only in their prefix.
   const following = open?.find(({ id }) => signed.includes(`ap${id.slice(2)}`));
-  const task = following ?? open?.[0];
+  const isSameWork = ({ requested }: Task) => requested?.[0]?.name === request.record.name;
+  const task = following ?? open?.toSorted(oldestFirst).find(isSameWork);
   return (
     <>
       <ViewObject record={(group.at(-1) ?? request).record} kind={following ? undefined : "primary"} />

@@ -132,7 +132,7 @@ export function Respond({ of: loaded, submit, reload }: Props & { reload: () => 
   );
 }
 
-function actionFor(group: readonly SingleDraft[], isLocked: (key: string) => boolean) {
+export function actionFor(group: readonly SingleDraft[], isLocked: (key: string) => boolean) {
   const missing = missingIn(group);
   if (!missing.some(isLocked)) return missing.length > 0 ? "signAndSubmit" : "submit";
   if (missing.every(isLocked)) return undefined;

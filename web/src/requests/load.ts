@@ -39,6 +39,18 @@ export async function loadRequest(id: string, signal: AbortSignal): Promise<Load
   return rest.length === group.length ? loaded : reviewOf(request, rest, context, signal);
 }
 
+/** Independent requests in one review. Those that have closed are omitted. */
+export async function loadTogether(
+  ids: readonly string[],
+  signal: AbortSignal,
+): Promise<{ batch?: LoadedRequest }> {
+  const context = await signingContext(signal);
+  await requireRunning(signal);
+  const all = await Promise.all(ids.map((id) => fetchRequest(id, context, signal)));
+  const open = all.filter(({ status }) => status === "open");
+  return open[0] ? { batch: await reviewOf(open[0], open, context, signal) } : {};
+}
+
 async function reviewOf(request: Fetched, group: Fetched[], context: SigningContext, signal: AbortSignal) {
   const isOpen = request.status === "open";
   const draft = {

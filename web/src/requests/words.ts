@@ -30,6 +30,15 @@ export const words = inBothLanguages(
       "Visible to all signers. Up to 200 letters or 66 Chinese characters. Omit personal information.",
     longReason: "The reason is too long. Shorten it.",
     yourContract: "Your contract",
+    changes: {
+      before: "Current price",
+      after: "New price",
+      preselect: "Preselect",
+      none: "Nothing",
+      within: (percent: string) => `Price changes within ${percent}%`,
+      select: (row: number) => `Select change ${row}`,
+      selected: (count: number, total: number) => `${count} of ${total} selected`,
+    },
   },
   {
     noneWaiting: "暂无等待他方签署的请求",
@@ -59,5 +68,14 @@ export const words = inBothLanguages(
     reasonHint: "各签署方均可见。最多 66 个汉字或 200 个字母，请勿填写个人信息。",
     longReason: "理由过长，请删减。",
     yourContract: "您的合同",
+    changes: {
+      before: "目前价格",
+      after: "新价格",
+      preselect: "预选",
+      none: "不预选",
+      within: (percent) => `调价幅度在 ${percent}% 以内`,
+      select: (row) => `选择第 ${row} 项变更`,
+      selected: (count, total) => `共 ${total} 项，已选 ${count} 项`,
+    },
   },
 );

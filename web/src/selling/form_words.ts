@@ -107,7 +107,7 @@ export const words = inBothLanguages(
       withdraw: "Withdraw offer",
       suspend: "Suspend",
       resume: "Resume",
-      delist: "Withdraw",
+      delist: "Delist",
     },
     effects: {
       describe: "The product page changes once the seller and the exchange have signed.",
@@ -118,7 +118,7 @@ export const words = inBothLanguages(
       suspend: "No orders can be placed or accepted until the listing is resumed.",
       resume: "Buyers can order again once the seller and the exchange have signed.",
       delist:
-        "Withdrawal ends this listing permanently. Signed contracts continue, and the product can be listed again.",
+        "Delisting ends this listing permanently. Signed contracts continue, and the product can be listed again.",
     },
     steps: { data: "Your data", product: "The product", price: "Price and terms" },
     next: "Next",

@@ -154,7 +154,8 @@ function position(facts: Omit<Progress, keyof Position>, seller: Seller): Positi
   if (state === "applied" || state === "notice") return { stage: registration, turn: "registrar" };
   if (state !== "certified") return { stage: registration, turn: "ended" };
   if (registration === "data") return { stage: "product", turn: "seller" };
-  if (request?.status === "open") return { stage: "listing", turn: "signers" };
+  const changesSplit = request?.stage === "split" && title.fields.live_listings;
+  if (request?.status === "open" && !changesSplit) return { stage: "listing", turn: "signers" };
   if (title.fields.live_listings) return { stage: "listing", turn: "done" };
   if (lacksAssessment && !isSignable(report, seller)) return { stage: "assessment", turn: "assessor" };
   const isScheduled = !versionInForce(agreement, seller.nowMs) && nextStartMs(agreement, seller.nowMs);

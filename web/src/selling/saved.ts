@@ -53,3 +53,21 @@ export const savedKeys = () =>
   transact("readonly", (store) => store.getAllKeys()).catch((): IDBValidKey[] => []);
 
 export const forget = (key: string) => transact("readwrite", (store) => store.delete(key)).catch(() => {});
+
+/** Keeps the text of an unfinished form in this tab, so that Back or a reload loses only the chosen files. */
+export const keepTyped = (entries: Entries, item: string) =>
+  sessionStorage.setItem(
+    item,
+    JSON.stringify(entries, (path, value) =>
+      value instanceof File || path.endsWith("salt") ? undefined : value,
+    ),
+  );
+
+export function withTyped(entries: Entries, item: string): Entries {
+  const typed: Entries = JSON.parse(sessionStorage.getItem(item) ?? "{}");
+  const merged = Object.entries(typed).map(([name, values]) => [
+    name,
+    { ...entries[name as PartName], ...values },
+  ]);
+  return { ...entries, ...Object.fromEntries(merged) };
+}

@@ -1,9 +1,12 @@
 // The stage of a sharing request.
 import type { Shape } from "circula";
+import type { RelatedSubject } from "../api_types.ts";
 import type { Tone } from "../components/tone.ts";
+import { standingOf } from "../ledger/standing.ts";
 import type { words } from "./words.ts";
 
 export type RequestFields = Shape<"ShareState">;
+export type Request = RelatedSubject<RequestFields> & Pick<Shape<"ShareSubject">, "due_ms" | "overdue">;
 type Stage = keyof ReturnType<typeof words>["stages"];
 
 export const stageTones: Record<Stage, Tone> = {
@@ -16,28 +19,10 @@ export const stageTones: Record<Stage, Tone> = {
   suspended: "frozen",
   expired: "inactive",
   ended: "inactive",
+  unanswered: "warning",
 };
 
 /** Undefined for a time that is not set. */
 export const timeMs = (seconds: string | undefined) => Number(seconds) * 1000 || undefined;
 
-const hasDefect = ({ correction }: RequestFields) =>
-  Boolean(correction?.defect) && !timeMs(correction?.corrected_at_s);
-
-export function stageOf(request: RequestFields, nowMs: number): Stage {
-  const { status = "unspecified", terms, provided_at_s } = request;
-  if (status !== "granted" && status !== "suspended") return status === "unspecified" ? "requested" : status;
-  if (Number(terms?.to_s) * 1000 <= nowMs) return "expired";
-  if (status === "suspended" || !timeMs(provided_at_s)) return status;
-  return hasDefect(request) ? "correcting" : "provided";
-}
-
-/** The provider's running deadline, exclusive. */
-export function dueMs(request: RequestFields, nowMs: number): number | undefined {
-  const deadlines: Partial<Record<Stage, string | undefined>> = {
-    requested: request.answer_due_s,
-    granted: request.provide_due_s,
-    correcting: request.correction?.due_s,
-  };
-  return timeMs(deadlines[stageOf(request, nowMs)]);
-}
+export const stageOf = (request: Request) => standingOf(request) as Stage;

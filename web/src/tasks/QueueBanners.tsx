@@ -9,8 +9,6 @@ import { Organisation } from "../ledger/NameLinks.tsx";
 import { subjectFields } from "../ledger/queries.ts";
 import { useLoaded } from "../loaded.ts";
 import { memberLinks } from "../navigation.ts";
-import { askPortal, portalFor } from "../portal/client.ts";
-import type { LostRecord } from "../portal/types.ts";
 import { lastMoment } from "../time.ts";
 import { actionName, Deadline } from "./columns.tsx";
 import { type Queue, workAddress } from "./task.ts";
@@ -18,14 +16,7 @@ import { words } from "./words.ts";
 
 const BuyerBanners = lazy(() => import("../deals/BuyerBanners.tsx"), { isQuiet: true });
 
-async function unansweredReceipts(reader: string, signal: AbortSignal): Promise<number> {
-  const portal = await portalFor(reader);
-  if (portal?.operator !== reader) return 0;
-  const { records } = await askPortal<{ records: LostRecord[] }>(portal, "/v1/lost-records", { signal });
-  return records.filter(({ answer }) => !answer).length;
-}
-
-/** A grace period, the reader's suspension at an exchange, its missing files, lost records and announced seizures, which no count of tasks includes. */
+/** A grace period, the reader's suspension at an exchange, its missing files and announced seizures, which no count of tasks includes. */
 export function QueueBanners({ queue: { tasks, nowMs }, who }: { queue: Queue; who: Who }) {
   const reader = who.oid;
   const say = words();
@@ -39,9 +30,6 @@ export function QueueBanners({ queue: { tasks, nowMs }, who }: { queue: Queue; w
     { everyMs: 60_000 },
   );
   const { value: missing = [] } = useLoaded(() => missingFiles(), [reader], { everyMs: 60_000 });
-  const { value: receipts = 0 } = useLoaded((signal) => unansweredReceipts(reader, signal), [reader], {
-    everyMs: 60_000,
-  });
   const graceMs = Number(outage?.grace_until_s ?? 0) * 1000;
   const details = (href: string) => <Button href={href}>{say.details}</Button>;
   return (
@@ -56,9 +44,6 @@ export function QueueBanners({ queue: { tasks, nowMs }, who }: { queue: Queue; w
         <Banner tone="warning" actions={details(to("organisation", reader))}>
           <p>{say.suspendedAt(<Organisation oid={member.suspending_exchange} />)}</p>
         </Banner>
-      )}
-      {receipts > 0 && (
-        <Banner tone="warning" title={say.lostRecords(receipts)} actions={details(to("losses"))} />
       )}
       {missing
         .filter(({ seller }) => seller === reader)

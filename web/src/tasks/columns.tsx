@@ -9,9 +9,12 @@ import { csvText, textCell } from "../download.ts";
 import { capitalised, language } from "../language.ts";
 import { amountColumn, organisationColumn, titleColumn } from "../ledger/columns.tsx";
 import { orderNumber } from "../ledger/deal/order_number.ts";
+import { ageColumn, meanwhileText } from "../ledger/deal/Wait.tsx";
 import { words as dealWords, outcomeLabel, taskName } from "../ledger/deal/words.ts";
+import { nameOf, titleSubject } from "../ledger/names.ts";
 import { Occasion } from "../ledger/security/duty_columns.tsx";
 import { missingText } from "../ledger/security/words.ts";
+import { words as ledgerWords } from "../ledger/words.ts";
 import { isoMoment, lastMoment } from "../time.ts";
 import { isDeal, type Task, workAddress } from "./task.ts";
 import { words } from "./words.ts";
@@ -51,7 +54,7 @@ export function milestoneOf({ next, fields: { milestones = [] } }: Task): string
 }
 
 export function Deadline({ task: { next } }: { task: Task }) {
-  if (!next.due_ms) return null;
+  if (!next.due_ms) return <div class="quiet">{meanwhileText(next)}</div>;
   return (
     <>
       {lastMoment(Number(next.due_ms))}
@@ -65,21 +68,21 @@ export function Deadline({ task: { next } }: { task: Task }) {
 }
 
 /** Omits columns that would be empty: a bank's tasks have no product, and a registrar's no amount. */
-export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Task>[]] {
+export function taskColumns(tasks: readonly Task[], nowMs: number): [Column<Task>, ...Column<Task>[]] {
   const say = words();
   const ifUsed = (get: (task: Task) => unknown, column: Column<Task>) => (tasks.some(get) ? [column] : []);
   return [
     {
       title: say.task,
       text: (task) =>
-        `${actionName(task.next.action)} ${isDeal(task) ? orderNumber(task) : (task.applicant ?? "")}`,
+        `${actionName(task.next.action)} ${isDeal(task) ? orderNumber(task) : (applicantOf(task) ?? "")}`,
       show: (task) => (
         <div>
           <a href={workAddress(task)}>{actionName(task.next.action)}</a> <TaskBadges task={task} />
           <div class="quiet">
             {[isDeal(task) && orderNumber(task), milestoneOf(task)].filter(Boolean).join(" · ")}
             {task.next.occasion && !task.payment && <Occasion of={task.next.occasion} />}
-            {task.applicant && <UserText text={task.applicant} />}
+            {applicantOf(task) && <UserText text={applicantOf(task) ?? ""} />}
           </div>
           {task.requested?.map((record, at) => (
             <RequestSummary key={task.id + at} record={record} />
@@ -95,26 +98,44 @@ export function taskColumns(tasks: readonly Task[]): [Column<Task>, ...Column<Ta
       amountOf,
       amountColumn(say.amount, amountOf, (task) => task.currency),
     ),
-    ...ifUsed(dueOf, { title: say.deadline, text: dueOf, show: (task) => <Deadline task={task} /> }),
+    ageColumn(({ next }) => next, nowMs),
+    { title: say.deadline, text: dueOf, show: (task) => <Deadline task={task} /> },
   ];
 }
 
+const applicantOf = ({ kind, fields }: Task) => (kind === "application" ? fields.name : undefined);
 const titleOf = (task: Task) => task.title;
 const partyOf = (task: Task) => task.party;
 const amountOf = (task: Task) => task.amountMinor;
 const dueOf = ({ next }: Task) => (next.due_ms ? isoMoment(next.due_ms) : "");
 
 /** A bank may pay from this file without opening the task, so the name includes any warning. */
-export function tasksCsv(tasks: readonly Task[]): string {
+export async function tasksCsv(tasks: readonly Task[]): Promise<string> {
   const { csv: say, task, dataOrProduct, organisation, amount, deadline } = words();
-  const headings = [task, dataOrProduct, organisation, amount, deadline];
-  const line = (task: Task) => {
+  const headings = [
+    task,
+    dataOrProduct,
+    organisation,
+    amount,
+    deadline,
+    ...[dataOrProduct, organisation].map(ledgerWords().nameOf),
+  ];
+  const line = async (task: Task) => {
     const { id, next, frozen_by, title = id, party = "", amountMinor, currency } = task;
     const blocked = next.blocked ? say.blocked(next.blocked.code) : "";
     const amount = amountMinor ? `${plainAmount(BigInt(amountMinor), currency)} ${currency}` : "";
     const action = capitalised(actionName(next.action));
     const name = action + blocked + (frozen_by ? say.frozen : "");
-    return [...[name, title, party].map(textCell), amount, dueOf(task)];
+    const names = await Promise.all([
+      task.title && nameOf(titleSubject(title)),
+      party && nameOf(`org/${party}`),
+    ]);
+    return [
+      ...[name, title, party].map(textCell),
+      amount,
+      dueOf(task),
+      ...names.map((one) => textCell(one ?? "")),
+    ];
   };
-  return csvText([headings, ...tasks.map(line)]);
+  return csvText([headings, ...(await Promise.all(tasks.map(line)))]);
 }

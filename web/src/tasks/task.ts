@@ -3,6 +3,7 @@
 import type { LedgerRecord, Shape } from "circula";
 import { to } from "../address.ts";
 import {
+  byDeadline,
   type CommonFields,
   counterparty,
   type Next,
@@ -11,9 +12,12 @@ import {
 } from "../ledger/deal/next.ts";
 import { addressOfTask } from "../ledger/deal/task_address.ts";
 import { currencyInId, ownersIn, subjectAddress } from "../ledger/subject_address.ts";
+import { isRoutine, screenOf } from "./waits.ts";
 
 type TaskFields = CommonFields & {
   readonly regulator?: string;
+  /** Of an applicant. */
+  readonly name?: string;
   readonly seize?: Shape<"RegSeize">;
   readonly payments?: readonly Shape<"CyclePayment">[];
   readonly milestones?: readonly { readonly amount_minor: string }[];
@@ -36,8 +40,7 @@ export interface Task extends TaskSubject<TaskFields> {
   /** The records to sign, if the task is itself a signature request. */
   readonly requested?: readonly LedgerRecord[] | undefined;
   /** The page of work that has no task form. */
-  readonly href?: string;
-  readonly applicant?: string;
+  readonly href?: string | undefined;
   /** A signature request that this work also answers. */
   readonly includes?: string | undefined;
 }
@@ -56,30 +59,45 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
     ...subject,
     next,
     payment,
-    ...(fields.seize?.reg_order && { href: to("regulatory-orders", fields.seize.reg_order) }),
-    ...(subject.kind === "offer" && { href: to("listings", subject.id, { tab: "offer" }) }),
-    ...(next.action === "confirm_payees" && { href: to("sell", fields.product ?? "", { stage: "split" }) }),
-    ...(next.action === "review_shares" && { href: subjectAddress(subject.id) }),
-    ...(next.action === "review_purchases" && { href: to("organisation", fields.buyer ?? "") }),
-    ...(next.action === "reconcile_restart" && { href: to("month") }),
-    ...(next.action === "propose_holidays" && { href: to("new", "Resolution.propose") }),
-    ...(next.action === "dispute_rejection" && {
-      href: to("deal", subject.id, "open", String(next.milestone)),
-    }),
+    href: screenOf(subject, next),
     title: next.scope?.subject ?? titleOf(subject),
     party:
       (next.action === "pay_clearing" ? payment?.to : payment?.from) ??
       next.scope?.recipient ??
-      (subject.kind === "payout_accounts" ? ownersIn(subject.id)[0] : undefined) ??
+      (["payout_accounts", "account", "org"].includes(subject.kind)
+        ? ownersIn(subject.id).find((oid) => oid !== reader)
+        : undefined) ??
       (fields.seize && fields.regulator) ??
       counterparty(subject, reader),
-    amountMinor: next.bill_minor ?? priced?.amount_minor ?? fields.total_minor ?? fields.secured_minor,
+    amountMinor:
+      next.bill_minor ??
+      priced?.amount_minor ??
+      fields.total_minor ??
+      fields.secured_minor ??
+      fields.balance_minor,
     currency: fields.currency ?? currencyInId(subject.id) ?? "",
   };
 }
 
 export const tasksIn = (subjects: readonly TaskSubject<TaskFields>[], reader: string) =>
-  subjects.flatMap((subject) => subject.tasks.map((next) => toTask(subject, next, reader)));
+  subjects.flatMap((subject) =>
+    subject.tasks.flatMap((next) => (next.upcoming ? [] : toTask(subject, next, reader))),
+  );
+
+const isChange = ({ price, describe }: { price?: unknown; describe?: unknown }) => Boolean(price ?? describe);
+
+/** A seller's request to change one listing. */
+export const isListingChange = ({ next, requested }: Task) =>
+  next.action === "sign_draft" &&
+  !next.blocked &&
+  requested?.length === 1 &&
+  requested.every(({ name, body }) => name === "LISTING" && body && isChange(body));
+
+/** The action, except that listing changes are a queue of their own. */
+export const queueOf = (task: Task) => (isListingChange(task) ? "listing_changes" : task.next.action);
+
+export const oldestFirst = ({ next: one }: Task, { next: other }: Task) =>
+  Number(one.since_ms) - Number(other.since_ms) || byDeadline(one, other);
 
 export const addressOf = ({ id, next }: Task) => addressOfTask(id, next);
 
@@ -97,7 +115,7 @@ export const isDeal = ({ kind }: Task) => kind === "order" || kind === "contract
 export function detailsAddress(task: Task): string {
   if (isDeal(task) || task.kind === "dispute") return to("deal", task.id);
   if (task.fields.operation_id) return to("operation", task.fields.operation_id);
-  if (["pledge", "cycle", "catalogue", "share", "operation"].includes(task.kind))
+  if (["pledge", "cycle", "catalogue", "share", "operation", "reg_order"].includes(task.kind))
     return subjectAddress(task.id);
   return to("object", task.kind, task.id);
 }
@@ -108,26 +126,9 @@ export const itemKey = ({ id, next }: Task) => (next.milestone ? `${id}.${next.m
 /** Records per signature. A dry run accepts at most 64. */
 export const maxBatch = 50;
 
-/** Routine actions. The others need individual terms or an individual decision. */
-const batchActions = [
-  "answer_order",
-  "hold",
-  "deliver",
-  "start_metering",
-  "finish",
-  "accept",
-  "settle",
-  "settle_instead",
-  "pay",
-  "accept_application",
-  "examine",
-  "issue",
-  "review_entry",
-];
-
 /** A task with a warning must be opened, so that the warning is seen. */
 export const canBatch = ({ next, frozen_by, approval, isDisputed }: Task) =>
-  batchActions.includes(next.action) && !isDisputed && !next.blocked && !frozen_by && !approval;
+  isRoutine(next.action) && !isDisputed && !next.blocked && !frozen_by && !approval;
 
 export const batchAddress = (action: string, keys: readonly string[]) =>
   to("tasks", "batch", action, { of: keys.slice(0, maxBatch).join(",") });

@@ -4,13 +4,16 @@ import type { Who } from "../api_types.ts";
 import { changeNotifier } from "../changes.ts";
 import { Badge } from "../components/Badge.tsx";
 import { type Loaded, useLoaded } from "../loaded.ts";
-import { loadPortalWork, loadSales } from "./other_work.ts";
+import { loadPortalTasks } from "./portal_tasks.ts";
 import { loadQueue, refresh } from "./queue.ts";
+import { loadSales } from "./sales.ts";
 import { isActionable, type Queue, type Task } from "./task.ts";
 
 export interface ToDoQueue extends Queue {
   /** The required actions that the reader can take now, followed by its work outside the ledger. */
   readonly toDo: readonly Task[];
+  /** What it waits for at portals. */
+  readonly awaited: readonly Task[];
 }
 
 const { notify, useChanges } = changeNotifier();
@@ -25,11 +28,19 @@ function useSources(who: Who, everyMs: number): Loaded<ToDoQueue> {
   const options = { everyMs, on: changeEvents };
   const { oid } = who;
   const queue = useLoaded((signal) => loadQueue(oid, signal), [oid], options);
-  const portal = useLoaded((signal) => loadPortalWork(who, signal), [oid], options);
+  const portal = useLoaded((signal) => loadPortalTasks(oid, signal), [oid], options);
   const sales = useLoaded((signal) => loadSales(who, signal), [oid], { ...options, everyMs: slowMs });
-  const others = [...(portal.value ?? []), ...(sales.value ?? [])];
+  const others = [
+    ...(portal.value?.filter(({ next }) => next.actors.includes(oid)) ?? []),
+    ...(sales.value ?? []),
+  ];
+  const awaited = portal.value?.filter(({ next }) => next.waiting.includes(oid)) ?? [];
   const isListed = (task: Task) => isActionable(task) && !others.some(({ includes }) => includes === task.id);
-  const value = queue.value && { ...queue.value, toDo: [...queue.value.tasks.filter(isListed), ...others] };
+  const value = queue.value && {
+    ...queue.value,
+    awaited,
+    toDo: [...queue.value.tasks.filter(isListed), ...others],
+  };
   useEffect(() => {
     if (!value) return;
     counts.set(oid, value.toDo.length);

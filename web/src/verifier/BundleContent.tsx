@@ -6,7 +6,6 @@ import {
   type HistoryEvent,
   type Holder,
   type IncomeStatement,
-  ledgerTerms,
   OrgExchangeSuspension,
   provenHolders,
   SeizureState,
@@ -14,7 +13,7 @@ import {
   type TitleChange,
   toHex,
 } from "circula";
-import { contentAs, hasEndedBy } from "circula/internal";
+import { basicTerms, contentAs, hasEndedBy } from "circula/internal";
 import { count, figure, money, share } from "../amount.ts";
 import { Figure, Figures } from "../components/Figure.tsx";
 import { Id } from "../components/Id.tsx";
@@ -122,7 +121,7 @@ function Right({ facts, beside }: Props) {
   const say = words();
   const [, id = "", letter = "H"] = facts.subject.split("/");
   const { holders, changes } = provenHolders(facts);
-  const right = wordFor(ledgerTerms[language()].rights, letter);
+  const right = wordFor(basicTerms[language()].rights, letter);
   const name = <Named id={id} names={beside.names} />;
   const at = provenMoment(facts);
   const certificate = beside.names.certificateOf(id);

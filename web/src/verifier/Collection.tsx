@@ -1,5 +1,5 @@
-import { type BundleFacts, ledgerTerms, toHex, type Verification } from "circula";
-import { Names, positionOf } from "circula/internal";
+import { type BundleFacts, toHex, type Verification } from "circula";
+import { basicTerms, Names, positionOf } from "circula/internal";
 import { useState } from "preact/hooks";
 import { count } from "../amount.ts";
 import { Badge } from "../components/Badge.tsx";
@@ -115,7 +115,7 @@ const isBeside = ({ subject, question }: BundleFacts) =>
 
 function kindText(subject: string): string {
   const [kind, , part] = subject.split("/");
-  const rights: Readonly<Record<string, string>> = ledgerTerms[language()].rights;
+  const rights: Readonly<Record<string, string>> = basicTerms[language()].rights;
   return (kind === "right" && rights[part ?? ""]) || wordFor(ledgerWords().kinds, kind);
 }
 

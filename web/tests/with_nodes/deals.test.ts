@@ -199,7 +199,7 @@ describe.skipIf(!program || !chromiumPath)("deals (needs CIRCULA_BIN)", { timeou
       await form.waitFor();
       for (const file of await form.locator("input[type=file]").all())
         await file.setInputFiles({ name: "file.txt", mimeType: "text/plain", buffer: Buffer.from(href) });
-      if (["open", "agree", "rule"].includes(actionOf(href) ?? ""))
+      if (["open", "agree", "rule", "rule_dispute"].includes(actionOf(href) ?? ""))
         await form.locator("input[inputmode=decimal]").fill("0");
       if (actionOf(href) === "open")
         await form.getByRole("combobox", { name: /^理由/ }).selectOption("other");
@@ -260,7 +260,7 @@ describe.skipIf(!program || !chromiumPath)("deals (needs CIRCULA_BIN)", { timeou
     advance(12);
     await offers(exchange, deal);
     await status(exchange, "争议中");
-    await offers(arbitrator, `#/deal/${signed}`, "rule");
+    await offers(arbitrator, `#/deal/${signed}`, "rule", "rule_dispute");
     market.submit("arbitrator", `dispute rule ${dispute} --price 500.00 --document policy.txt`);
     await offers(exchange, deal, "settle");
     market.submit("exchange-a", `settle ${signed} --amount 500.00 --invoice split.json`);

@@ -138,6 +138,9 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     await shows(seller, "不能托管");
     expect(await seller.getByLabel("上传文件夹").count()).toBe(0);
     await openPage(seller, "#/sell");
+    const personal = seller.getByLabel("个人信息", { exact: true }).first();
+    expect(await personal.inputValue(), "the form keeps its entries").toBe("personal");
+    await personal.selectOption("none");
     await declaration().waitFor();
     await inspect(seller, "application");
   });
@@ -302,10 +305,13 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
   });
 
   test("a product whose files are missing is not offered, and its seller is asked for them", async () => {
-    const { revisions } = call("exchange-a", "connector withdraw --revision 3");
+    const { revisions } = call(
+      "provider",
+      `connector withdraw --revision 3 --for ${product} --to ${connector.url}`,
+    );
     expect(revisions).toEqual([3]);
     await vi.waitFor(
-      async () => expect(await (await fetch(`${connector.url}/v1/missing`)).text()).toContain(product),
+      async () => expect(await (await fetch(`${connector.url}/v1/missing`)).text()).toContain('"listing"'),
       { timeout: waitMs, interval: 500 },
     );
     await openPage(buyer, "#/catalogue");

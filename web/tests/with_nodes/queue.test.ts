@@ -312,6 +312,11 @@ describeChain(
       await signFromInbox(bank);
       await openPage(exchange, "#/deposits");
       await row(exchange, /buyer.*49\.50\s*Credited/i);
+      await exchange.getByLabel("Find by reference").fill("D-3");
+      await exchange.keyboard.press("Enter");
+      await expect
+        .poll(() => exchange.locator("main tbody tr").allInnerTexts(), { timeout: waitMs })
+        .toEqual([expect.stringContaining("49.50")]);
       await openPage(bank, "#/deposits");
       const correction = await bank.locator("a[href*='correct.deposit=']").first().getAttribute("href");
       const [tasks] = await Promise.all([
@@ -454,6 +459,50 @@ describeChain(
       await sign(bank);
       await openPage(seller, "#/payouts");
       await seller.locator(".key-figures", { hasText: /Paid to date100\.00.*Returned250\.00/ }).waitFor();
+    });
+
+    test("a clerk approves 42 price changes at once, and an outdated one fails alone", async () => {
+      const certify = (owner: string, ids: string[]) => {
+        for (const id of ids) submit("registrar", `certify notice ${id}`);
+        advance("14d");
+        for (const id of ids)
+          submit("registrar", `certify issue ${id} --through 2028-12-30 --holders @${owner}=1000000`);
+        return ids;
+      };
+      // An organisation can have only 32 open requests.
+      const offers = [["provider", 22] as const, ["vendor-b", 21] as const].flatMap(([owner, length]) => {
+        const asset = certify(owner, [submit(owner, `asset --title Rain --content ${file(owner)}`, "as")]);
+        const options = `--kind index --input ${asset} --process ${file("rain")}`;
+        const products = Array.from({ length }, (_, at) =>
+          submit(owner, `product --title Rain${at} ${options}`, "pd"),
+        );
+        const terms = {
+          rounding: "largest_remainder",
+          steps: [{ split: { payees: [{ party: `@${owner}`, share_ppm: 1_000_000 }] } }],
+        };
+        return certify(owner, products).map((id) => {
+          const register = { version: 1, product: id, currency: "CNY", terms };
+          const split = submit(owner, `agreement ${file(JSON.stringify({ register }))}`, "ag");
+          const offer = `--exchange @exchange-a --agreement ${split} --offer ${file(id)} --price 100.00`;
+          return { owner, id: cosign([owner, "exchange-a"], `draft listing list ${id} ${offer}`, "ls") };
+        });
+      });
+      for (const [at, { owner, id }] of offers.entries()) {
+        run(owner, `draft listing price ${id} --price ${at > 0 ? "110.00" : "150.00"} -o price-${at}.json`);
+        run(owner, `approval ask price-${at}.json -y`);
+      }
+      const listings = offers.map(({ id }) => id);
+      await openPage(exchange, "#/tasks");
+      await exchange.getByRole("link", { name: "Approve listing changes" }).click();
+      await exchange.getByRole("table", { name: "42 of 43 selected" }).waitFor();
+      await row(exchange, /Rain0.*100\.00.*150\.00/);
+      await exchange.setViewportSize({ width: 390, height: 844 });
+      expect(await exchange.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+      submit("provider", `listing delist ${listings[1]}`);
+      await exchange.locator(".confirmation .primary").click();
+      await exchange.locator("[data-result=partial]").waitFor();
+      const prices = listings.map((id) => stateOf(id).price_minor);
+      expect(prices).toEqual(["10000", "10000", ...Array(41).fill("11000")]);
     });
 
     test("a proposal is vetoed, and another is approved and later enacted", async () => {

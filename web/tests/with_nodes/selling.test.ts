@@ -256,7 +256,7 @@ describe.skipIf(!program || !chromiumPath)(
       await exchange.page.getByRole("row", { name: /suspended/i }).waitFor();
       await openForm("Resume", "Buyers can order again");
       await agree(exchange.page, "vendor-b");
-      await openForm("Withdraw", "ends this listing");
+      await openForm("Delist", "ends this listing");
       await reviewAndSign(exchange.page);
       await exchange.page.getByRole("row", { name: /delisted/i }).waitFor();
     });

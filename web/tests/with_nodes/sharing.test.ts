@@ -128,7 +128,7 @@ describe.skipIf(!program || !chromiumPath)("sharing (needs CIRCULA_BIN)", { time
     // The Spring Festival leaves 11 working days until 2 March.
     await regulator.open("#/sharing");
     await regulator.row(/department.*11\.0/);
-    expect(run("regulator", "report sharing -o sharing.csv")).toMatch(/1 +0 +0 +11\.0 +1 +0 +@department/);
+    expect(run("regulator", "report sharing -o sharing.csv")).toMatch(/1 +0 +0 +11\.0 +1 +0 +0 +@department/);
     expect(readFileSync(join(market.directory, "sharing.csv"), "utf8")).toContain(",2,0,1,0,1,1,0,11,11,0");
   });
 

@@ -23,7 +23,7 @@ export async function openFromInbox(page: Page, text: string | RegExp = ""): Pro
   await page.evaluate(() => {
     location.hash = "#/inbox";
   });
-  const table = page.getByRole("table", { name: /^(Tasks by deadline|待办列表（按期限排序）)$/ });
+  const table = page.getByRole("table", { name: /^(Tasks, oldest first|待办事项（等待最久的在前）)$/ });
   await table.locator("tr", { hasText: text }).locator("a[href^='#/inbox/']").last().click();
 }
 

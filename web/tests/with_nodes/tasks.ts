@@ -12,7 +12,7 @@ export async function openPage(page: Page, address: string): Promise<void> {
   await go(address);
 }
 
-/** Opens the most urgent task with this action, among the rows that contain `text`. */
+/** Opens the oldest task with this action, among the rows that contain `text`. */
 export async function openTask(page: Page, action: string, text: string | RegExp = ""): Promise<void> {
   await openPage(page, "#/tasks");
   const link = `a[href^='#/tasks/']:is([href$='/${action}'], [href*='/${action}/'])`;

@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { UserText } from "../UserText.tsx";
 import { EnglishDetail } from "./EnglishDetail.tsx";
 import { useExplain } from "./explain.ts";
+import { forCustomers } from "./for_customers.ts";
 import type { Reported } from "./types.ts";
 
 interface Props {
@@ -16,7 +17,7 @@ export function Cause({ of: error, children = (cause) => <UserText text={cause} 
   return (
     <>
       {cause && <p>{children(cause)}</p>}
-      {original && error.code && <p>{remedy}</p>}
+      {original && error.code && <p>{forCustomers(remedy ?? "")}</p>}
       <EnglishDetail text={original} />
     </>
   );

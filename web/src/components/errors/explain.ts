@@ -4,6 +4,7 @@ import { type Code, LedgerError } from "circula";
 import { capitalised, language } from "../../language.ts";
 import { useLoaded } from "../../loaded.ts";
 import { words } from "../words.ts";
+import { forCustomers } from "./for_customers.ts";
 import type { Explain } from "./types.ts";
 
 const inEnglish: Explain = ({ detail }) => ({ cause: detail ?? "" });
@@ -25,7 +26,13 @@ export function useExplain(isNeeded = true): Explain | undefined {
   const loads = isChinese && isNeeded;
   const { value } = useLoaded(async () => (loads ? loadChinese() : undefined), [loads]);
   const explain = isChinese ? value : inEnglish;
-  return explain && ((error) => explain(typeof error.detail === "string" ? error : { ...error, detail: "" }));
+  return (
+    explain &&
+    ((error) => {
+      const { cause, ...rest } = explain(typeof error.detail === "string" ? error : { ...error, detail: "" });
+      return { ...rest, cause: forCustomers(cause) };
+    })
+  );
 }
 
 /** The detail and message for a text that is already in the reader's language. */

@@ -35,6 +35,12 @@ export const operationAdapters: Adapters = {
   "operation price-cap": {
     inputs: () => ({ product: { source: itsProducts }, currency: computed }),
     prefill: itsCurrency,
+    // It would complete the task to adjust the caps.
+    async complete(body) {
+      const now = await lookUp<Shape<"OperatedState">>(`operated/${body.text("product")}`);
+      if (Number(now?.capped_at_s) && (now?.price_cap_micros ?? "0") === (body.text("price_micros") || "0"))
+        body.refuse("price_micros", words().sameCap);
+    },
   },
   "operation revenue-cap": {
     inputs: () => ({

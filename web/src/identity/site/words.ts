@@ -62,6 +62,8 @@ export const words = inBothLanguages(
     encryptWith: "Encrypt the file with",
     saveKeyFile: "Download officer.pem",
     writeDown: "Write down your recovery code",
+    codeReplaced:
+      "This is a new code. The code that you saw before the page reloaded is not valid; discard it.",
     writeDownWhy:
       "It is your organisation's officer key. You need it to reset a password, approve a colleague or register a bank account.",
     writeDownWarning:
@@ -143,6 +145,7 @@ export const words = inBothLanguages(
     encryptWith: "文件加密口令",
     saveKeyFile: "下载 officer.pem",
     writeDown: "抄写恢复码",
+    codeReplaced: "这是新的恢复码。页面重新加载前显示的恢复码已作废，请勿保留。",
     writeDownWhy: "恢复码就是本机构的管理员密钥。重置密码、批准同事的账号、登记银行账户时需要用到。",
     writeDownWarning: "恢复码仅在此时显示。请抄在纸上，像公章一样保管。数据交易机构的工作人员不会向您索要。",
     writtenDown: "我已抄好",

@@ -1,6 +1,7 @@
 // An asset report, for its page and for the offline verifier.
-import { type AssetLine, type AssetReport, ledgerTerms, type ReportedTitle } from "circula";
-import { assetWords } from "circula/internal";
+
+import type { AssetLine, AssetReport, ReportedTitle } from "circula";
+import { assetWords, basicTerms } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { figure, money, share } from "../../amount.ts";
 import { Banner } from "../../components/Banner.tsx";
@@ -34,7 +35,7 @@ const startMs = (day = "") => Date.parse(`${day}T00:00:00+08:00`);
 
 function details({ right, ppm = 0, party, party_name, first_day, last_day }: AssetLine) {
   return [
-    right && <p>{`${capitalised(ledgerTerms[language()].rights[right])} ${share(ppm)}`}</p>,
+    right && <p>{`${capitalised(basicTerms[language()].rights[right])} ${share(ppm)}`}</p>,
     party && [
       <UserText text={party_name || party} most={80} />,
       <p class="quiet">{`${shortDay(startMs(first_day))} – ${shortDay(startMs(last_day))}`}</p>,

@@ -4,7 +4,8 @@ import { allPages } from "../all_pages.ts";
 
 export type Next = Shape<"Task">;
 
-export interface TaskSubject<Fields> extends Pick<Shape<"PayoutSubject">, "frozen_by" | "paid_to" | "bank"> {
+export interface TaskSubject<Fields>
+  extends Pick<Shape<"PayoutSubject">, "frozen_by" | "paid_to" | "bank" | "standing"> {
   readonly subject: string;
   readonly kind: string;
   readonly id: string;
@@ -33,7 +34,7 @@ const partyFields = [
 ] as const;
 
 type IdField = "product" | "catalogue" | "subject" | "operation_id";
-type AmountField = `${"amount" | "total" | "secured" | "gross" | "price"}_minor`;
+type AmountField = `${"amount" | "total" | "secured" | "gross" | "price" | "balance"}_minor`;
 
 /** Fields with the same meaning in every kind of subject. */
 export type CommonFields = Partial<
@@ -41,7 +42,7 @@ export type CommonFields = Partial<
 > & { readonly scope?: { readonly subject?: string } };
 
 export function loadTasks<Fields = CommonFields>(
-  filter: Pick<Query<"listTasks">, "for" | "of" | "kind">,
+  filter: Pick<Query<"listTasks">, "for" | "waiting" | "of" | "kind">,
   signal: AbortSignal,
 ): Promise<TaskSubject<Fields>[]> {
   return allPages(`/v1/tasks?${new URLSearchParams(filter)}&limit=1000`, signal);

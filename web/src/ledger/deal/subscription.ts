@@ -15,9 +15,12 @@ const daySeconds = 86_400;
 export const isSubscription = (unit: string | undefined, modes: readonly string[] = []) =>
   unit === "month" && modes.some((mode) => mode === "file" || mode === "report");
 
-/** A buyer cannot postpone it by keeping its order open for longer. */
-export const subscriptionStart = (openUntilS: number, nowMs: number) =>
-  Math.min(openUntilS - standard.order_days * daySeconds, endOfDayAfter(nowMs, 0));
+/** Never before the order, and a buyer cannot postpone it by keeping its order open for longer. */
+export const subscriptionStart = (orderedMs: number, openUntilS: number, nowMs: number) =>
+  Math.max(
+    endOfDayAfter(orderedMs, 0),
+    Math.min(openUntilS - standard.order_days * daySeconds, endOfDayAfter(nowMs, 0)),
+  );
 
 /** The fewest months per period with which a contract has room for all milestones. */
 export const shortestPeriod = (months: number) => Math.ceil(months / standard.ledger.milestones_max);

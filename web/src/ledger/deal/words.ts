@@ -1,10 +1,10 @@
-import { ledgerTerms } from "circula";
+import { taskTerms } from "circula/internal";
 import { capitalised, inBothLanguages, language } from "../../language.ts";
 import { wordFor } from "../words.ts";
 
 /** A code without a label is shown as it is. */
-export const actionLabel = (action: string) => wordFor(ledgerTerms[language()].task_actions, action);
-export const outcomeLabel = (outcome: string) => wordFor(ledgerTerms[language()].task_outcomes, outcome);
+export const actionLabel = (action: string) => wordFor(taskTerms[language()].task_actions, action);
+export const outcomeLabel = (outcome: string) => wordFor(taskTerms[language()].task_outcomes, outcome);
 
 /** The action as a heading, link or button. */
 export const taskName = (action: string) => capitalised(actionLabel(action));
@@ -36,6 +36,12 @@ export const words = inBothLanguages(
         "The buyer can leave and take back the money for periods that have not started, and keeps its revisions until the licence ends.",
     },
     disputed: "In dispute",
+    age: "Age",
+    days: (days: number) => (days < 1 ? "under a day" : days === 1 ? "1 day" : `${days} days`),
+    late: "Late",
+    since: (time: string) => ` Waiting since ${time}.`,
+    from: (time: string) => `From ${time}`,
+    meanwhile: (outcome: string) => `Until then, ${outcome}`,
     you: "you",
     youFirst: "You",
     roles: { registrar: "a registrar", regulator: "a regulator", arbitrator: "the arbitrator" },
@@ -60,6 +66,12 @@ export const words = inBothLanguages(
       leaving: "买方可退订并取回尚未开始各期的款项，已获得的修订版可使用至许可期满。",
     },
     disputed: "争议中",
+    age: "已等待",
+    days: (days) => (days < 1 ? "不足 1 天" : `${days} 天`),
+    late: "已拖延",
+    since: (time) => `自${time}起等待。`,
+    from: (time) => `${time}起`,
+    meanwhile: (outcome) => `办理之前，${outcome}`,
     you: "您",
     youFirst: "您",
     roles: { registrar: "登记机构", regulator: "监管机构", arbitrator: "仲裁机构" },

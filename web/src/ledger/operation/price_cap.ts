@@ -3,7 +3,7 @@ import { unitPrice } from "../../amount.ts";
 import { unitName } from "../deal/quantity.ts";
 import { words } from "./words.ts";
 
-interface Capped {
+export interface Capped {
   readonly price_cap_micros?: string;
   readonly capped_at_s?: string;
   readonly currency: string;

@@ -63,10 +63,10 @@ export function dutyColumns(reader: string | undefined): Column<Partial<Duty>>[]
     dayColumn(say.deadline, ({ due_ms }) => due_ms && Number(due_ms) - 1),
     {
       title: say.status,
-      show: ({ status, done_ms, evidence = "", blocked }) =>
+      show: ({ status, done_ms, evidence = "", blocked, unfulfilled }) =>
         status && (
           <>
-            <Badge tone={tones[status]}>{say.statuses[status]}</Badge>
+            <Badge tone={tones[status]}>{unfulfilled ? say.unfulfilled : say.statuses[status]}</Badge>
             <div class="quiet">
               {done_ms ? (
                 <a href={objectAddress(evidence)}>{shortDay(done_ms)}</a>
@@ -76,7 +76,7 @@ export function dutyColumns(reader: string | undefined): Column<Partial<Duty>>[]
             </div>
           </>
         ),
-      csv: ({ status }) => (status ? say.statuses[status] : ""),
+      csv: ({ status, unfulfilled }) => (unfulfilled ? say.unfulfilled : status ? say.statuses[status] : ""),
     },
   ];
 }

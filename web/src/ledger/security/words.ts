@@ -11,6 +11,7 @@ export const words = inBothLanguages(
     recipientsNote:
       "Reported by the node, unverified. An erasure is the recipient's own declaration; select its date to open the proof.",
     noDuty: "No erasure required",
+    unfulfilled: "Closed unfulfilled",
     statuses: { open: "Open", overdue: "Overdue", done: "Completed", late: "Completed late" },
     exited: "Has left the consortium",
     blocked: "Currently blocked",
@@ -37,6 +38,7 @@ export const words = inBothLanguages(
     noRecipients: "暂无您可查看的接收方",
     recipientsNote: "由节点报告，未经验证。删除情况由接收方自行声明，点击完成日期可查看其证明。",
     noDuty: "暂无删除义务",
+    unfulfilled: "未履行即终止",
     statuses: { open: "待履行", overdue: "已逾期", done: "已履行", late: "逾期后履行" },
     exited: "已退出联盟",
     blocked: "暂时无法履行",

@@ -11,7 +11,7 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { PriceNotice } from "../../deals/PriceNotice.tsx";
 import { NextAction, Progress } from "../../deals/Progress.tsx";
-import { DealStatus, dealStatus, isInProgress, ProductName } from "../../deals/status.tsx";
+import { DealStatus, isInProgress, ProductName, updatesRow } from "../../deals/status.tsx";
 import { words } from "../../deals/words.ts";
 import { GetData } from "../../delivery/GetData.tsx";
 import { DisputeCase, NotRejected } from "../../disputes/DisputeCase.tsx";
@@ -81,15 +81,11 @@ export default function Deal({ path: [id = "", step, part], query, who }: PagePr
 }
 
 function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; reload: () => void }) {
-  const { order, contract, licence, terms, tasks, milestones, histories } = deal;
+  const { order, contract, licence, terms, milestones, histories, status } = deal;
+  const tasks = deal.tasks.filter(({ upcoming }) => !upcoming);
   const say = words();
   const own = tasks.find(({ actors, optional, blocked }) => actors.includes(reader) && !optional && !blocked);
   const open = deal.disputes?.filter(({ fields }) => fields.status === "open") ?? [];
-  const status = dealStatus(
-    contract ? { ...contract.fields, milestones } : terms,
-    open.length > 0,
-    deal.nowMs,
-  );
   const subjects = [
     ...(deal.disputes ?? []),
     contract,
@@ -193,6 +189,11 @@ function Summary({
     ? [terms.seller]
     : tasks.find(({ action }) => action === "answer_order")?.actors;
   const settled = milestones.reduce((sum, { settled_minor }) => sum + BigInt(settled_minor), 0n);
+  const state = contract?.deal;
+  const refunded = (state?.milestones ?? []).reduce(
+    (sum, { refunded_minor = 0 }) => sum + BigInt(refunded_minor),
+    0n,
+  );
   return (
     <Section
       title={say.summary}
@@ -207,6 +208,14 @@ function Summary({
             <strong>{money(terms.total_minor, terms.currency)}</strong>,
           ],
           [say.settled, settled > 0n && money(settled, terms.currency)],
+          [say.refunded, refunded > 0n && money(refunded, terms.currency)],
+          [
+            say.net,
+            state && state.net_minor !== terms.total_minor && (
+              <strong>{money(state.net_minor, terms.currency)}</strong>
+            ),
+          ],
+          updatesRow(state),
           [say.product, <TitleName id={terms.product} />],
           [say.quantity, order && !metering && quantityText(order.fields.quantity, unit)],
           [say.purpose, order?.fields.purpose && <CodeLabel list="purposes" code={order.fields.purpose} />],

@@ -12,7 +12,7 @@ import { csvText, downloadText, textCell } from "../../download.ts";
 import { isPurchase } from "../../ledger/deal/standing_offer.ts";
 import { isoDay } from "../../time.ts";
 import { type Deal, mayOpenSales } from "./load.ts";
-import { type Step, stepsOf } from "./steps.ts";
+import { disputeSteps, type Step, stepsOf } from "./steps.ts";
 
 const byBuyer = ["ordered", "order_cancelled", "funded", "acknowledged", "accepted", "rejected"];
 const bySeller = [
@@ -29,14 +29,21 @@ const partyOf = ({ name }: Step) =>
 export function History({ deal, reader }: { deal: Deal; reader: string | undefined }) {
   const { currency } = deal.terms;
   const say = words();
-  // A purchase funds all its milestones without an effect on the contract.
+  // A purchase funds all its milestones without an effect on the contract, and its termination returns the money.
   const withFunding = (step: Step): Step[] =>
     step.name === "signed" && step.amountMinor !== "0" && deal.contract && isPurchase(deal.contract)
       ? [step, { ...step, name: "funded" }]
-      : [step];
+      : step.name === "terminated" && step.amountMinor
+        ? [
+            { name: step.name, ms: step.ms },
+            { ...step, name: "returned" },
+          ]
+        : [step];
   const events = deal.histories
-    .flatMap(({ rows }) => stepsOf(rows, deal.contract?.fields))
-    .flatMap(withFunding);
+    .flatMap(({ rows }) => stepsOf(rows, deal.contract?.fields, deal.contract && isPurchase(deal.contract)))
+    .flatMap(withFunding)
+    .concat(deal.disputes?.flatMap(disputeSteps) ?? [])
+    .sort((a, b) => a.ms - b.ms);
   const nameOf = ({ name, milestone }: Step) =>
     milestone && deal.milestones.length > 1 ? say.ofMilestone(say.events[name], milestone) : say.events[name];
   const save = () => {

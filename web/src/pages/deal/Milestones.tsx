@@ -4,7 +4,7 @@ import { to } from "../../address.ts";
 import { figure, money } from "../../amount.ts";
 import { Button } from "../../components/Button.tsx";
 import { type Column, csvRows, Table } from "../../components/Table.tsx";
-import { DealStatus, milestoneStatus, NextTask } from "../../deals/status.tsx";
+import { DealStatus, NextTask } from "../../deals/status.tsx";
 import { words } from "../../deals/words.ts";
 import { occasionField } from "../../disputes/dispute.tsx";
 import { words as disputeWords } from "../../disputes/words.ts";
@@ -55,7 +55,7 @@ export function Milestones({ deal, reader }: { deal: Deal; reader: string }) {
     {
       title: say.status,
       show: (row) => [
-        <DealStatus of={disputeOf(row) ? "disputed" : milestoneStatus(row)} />,
+        <DealStatus of={deal.contract?.deal?.milestones[row.number - 1]?.standing ?? row.status} />,
         <Settlement of={row} hasSplit={mayOpenSales(deal, reader)} currency={currency} />,
       ],
       csv: ({ status }) => status,

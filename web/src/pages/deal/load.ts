@@ -10,6 +10,7 @@ import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { orderedProduct } from "../../ledger/deal/quantity.ts";
 import { type History, historyOf } from "../../ledger/history.ts";
 import { ifReadable, ledgerTime, readSubject } from "../../ledger/queries.ts";
+import { standingOf } from "../../ledger/standing.ts";
 import { loadMetering, type Metering } from "./load_metering.ts";
 import type { StepFields } from "./steps.ts";
 
@@ -18,6 +19,7 @@ type Order = Shape<"OrderState">;
 export interface Deal {
   /** The contract or, until there is one, the order. */
   readonly terms: Contract | Order;
+  readonly status: string;
   readonly number: string;
   readonly unit: Shape<"ProductUnit"> | undefined;
   /** Absent for a reported deal, and for the arbitrator. */
@@ -69,6 +71,7 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
   const disputes = orderId ? await disputesOf(key, signal) : undefined;
   return {
     terms,
+    status: standingOf(latest),
     number: orderNumber(latest),
     unit: order && (await orderedProduct(order.fields, signal))?.unit,
     order,
@@ -78,7 +81,7 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
     histories: histories.filter((history) => history !== undefined),
     isForForum: Boolean(orderId) && !order,
     disputes,
-    tasks: await dealTasks(pending, disputes ?? [], { reader, nowMs }, signal),
+    tasks: await dealTasks(pending, reader, signal),
     milestones: current?.fields.milestones ?? contract?.fields.milestones ?? [],
     nowMs,
   };

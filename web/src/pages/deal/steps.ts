@@ -1,6 +1,7 @@
 // What has been done for a deal, and when, out of the histories of its listing, order and contract.
 
 import type { Contract } from "../../ledger/deal/contract.ts";
+import type { Dispute } from "../../ledger/deal/disputed.ts";
 import type { HistoryRow } from "../../ledger/history.ts";
 
 /** The effects of docs/reference/formats.md that are steps of a deal. */
@@ -30,7 +31,8 @@ const stepTypes = {
   2503: "decided",
 } as const;
 
-export type StepName = (typeof stepTypes)[keyof typeof stepTypes];
+export type StepName =
+  (typeof stepTypes)[keyof typeof stepTypes] | "disputed" | "ruled" | "agreed" | "withdrawn" | "returned";
 
 /** The fields of these effects that the pages read. */
 export interface StepFields {
@@ -56,14 +58,21 @@ export interface Step {
   readonly reason?: string;
 }
 
-export function stepsOf(rows: readonly HistoryRow<StepFields>[], contract: Contract | undefined): Step[] {
+export function stepsOf(
+  rows: readonly HistoryRow<StepFields>[],
+  contract: Contract | undefined,
+  isPurchase = false,
+): Step[] {
   return rows.flatMap((row) => {
     if (!Object.hasOwn(stepTypes, row.type)) return [];
     const name = stepTypes[row.type as keyof typeof stepTypes];
     const { n, milestones = [], event, reason } = row.fields;
     const numbers = name === "deemed" ? milestones.filter((one) => typeof one === "number") : [n];
     return numbers.map((milestone) => {
-      const amountMinor = amountOf(name, row.fields, contract, milestone);
+      const amountMinor =
+        name === "terminated" && contract && isPurchase
+          ? returnedBy(row.fields, contract)
+          : amountOf(name, row.fields, contract, milestone);
       return {
         name,
         ms: name === "deemed" ? silentSince(contract, milestone, row) : Number(row.time_ms),
@@ -92,6 +101,13 @@ function amountOf(
   return contract?.milestones[(milestone ?? 0) - 1]?.amount_minor;
 }
 
+/** A purchase funds all its milestones, so ending them returns their amounts. */
+function returnedBy({ milestones = [] }: StepFields, contract: Contract): string | undefined {
+  const ended = contract.milestones.filter((_, at) => milestones.includes(at + 1));
+  const sum = ended.reduce((total, { amount_minor }) => total + BigInt(amount_minor), 0n);
+  return sum > 0n ? String(sum) : undefined;
+}
+
 /** Silence accepts when its days are over; the ledger writes it down with the next block or record. */
 function silentSince(
   contract: Contract | undefined,
@@ -100,4 +116,17 @@ function silentSince(
 ): number {
   const accepted = contract?.milestones[(milestone ?? 0) - 1]?.accepted_at_s;
   return accepted && accepted !== "0" ? Number(accepted) * 1000 : Number(row.time_ms);
+}
+
+/** A dispute about a settled milestone leaves no effect on the contract. */
+export function disputeSteps({ fields }: Dispute): Step[] {
+  const { milestone, status, price_minor, refunded_minor } = fields;
+  const opened: Step = { name: "disputed", ms: Number(fields.opened_at_s) * 1000, milestone };
+  if (status === "open" || status === "unspecified") return [opened];
+  const ended = { ms: Number(fields.ended_at_s) * 1000, milestone };
+  return [
+    opened,
+    { ...ended, name: status, ...(status !== "withdrawn" && { amountMinor: price_minor }) },
+    ...(refunded_minor === "0" ? [] : [{ ...ended, name: "returned", amountMinor: refunded_minor } as const]),
+  ];
 }

@@ -1,7 +1,9 @@
+import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
+import { TextInput } from "../../components/Field.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { amountColumn, dateColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
@@ -10,7 +12,9 @@ import { words } from "./words.ts";
 
 export function RecentDeposits({ account, canCorrect }: { account: BankAccount; canCorrect: boolean }) {
   const say = words();
-  const loaded = useLoaded((signal) => loadRecentDeposits(account, signal), [account]);
+  const [typed, setTyped] = useState("");
+  const [reference, setReference] = useState("");
+  const loaded = useLoaded((signal) => loadRecentDeposits(account, reference, signal), [account, reference]);
   const correct: Column<Deposit> = {
     title: say.action,
     show: ({ id, state }) =>
@@ -35,15 +39,36 @@ export function RecentDeposits({ account, canCorrect }: { account: BankAccount; 
     },
     ...(canCorrect ? [correct] : []),
   ];
+  const find = (event: Event) => {
+    event.preventDefault();
+    setReference(typed.trim());
+  };
   return (
-    <Answer of={loaded} isPart>
-      {({ deposits, hasOlder }) => (
-        <>
-          <Table caption={say.recent} columns={columns} rows={deposits} file="deposits" empty={say.empty} />
-          {hasOlder && <p class="quiet">{say.truncated(deposits.length)}</p>}
-        </>
-      )}
-    </Answer>
+    <>
+      <form class="row" onSubmit={find}>
+        <TextInput
+          aria-label={say.findByReference}
+          placeholder={say.findByReference}
+          maxLength={200}
+          value={typed}
+          onText={setTyped}
+        />
+      </form>
+      <Answer of={loaded} isPart>
+        {({ deposits, hasOlder }) => (
+          <>
+            <Table
+              caption={say.recent}
+              columns={columns}
+              rows={deposits}
+              file="deposits"
+              empty={reference ? say.noSuchReference : say.empty}
+            />
+            {hasOlder && <p class="quiet">{say.truncated(deposits.length)}</p>}
+          </>
+        )}
+      </Answer>
+    </>
   );
 }
 

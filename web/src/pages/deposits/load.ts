@@ -1,5 +1,6 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
+import { digestOf } from "../../forms/reference.ts";
 import { ifFound, ifReadable, publicSubjects, subjectFields } from "../../ledger/queries.ts";
 
 /** An exchange's account at its settlement bank. */
@@ -23,10 +24,27 @@ export type Deposit = Shape<"BankMovements">["rows"][number] & { state: Shape<"D
 /** Each deposit costs one request. */
 const maxDeposits = 40;
 
-export async function loadRecentDeposits({ exchange, currency }: BankAccount, signal: AbortSignal) {
-  const path = `/v1/movements/account/bank/${exchange}@${exchange}/${currency}?order=desc&limit=200`;
-  const page = await ifFound(ask<Shape<"BankMovements">>(path, { signal }));
-  const rows = page?.rows.filter(({ kind }) => kind === "deposit") ?? [];
+/** With a reference, it searches all of the account's movements. */
+export async function loadRecentDeposits(
+  { exchange, currency }: BankAccount,
+  reference: string,
+  signal: AbortSignal,
+) {
+  const wanted = digestOf(reference)?.digest;
+  const rows: Shape<"BankMovements">["rows"] = [];
+  let path: string | undefined =
+    `/v1/movements/account/bank/${exchange}@${exchange}/${currency}?order=desc&limit=${wanted ? 1000 : 200}`;
+  do {
+    const page: Shape<"BankMovements"> | undefined = await ifFound(
+      ask<Shape<"BankMovements">>(path, { signal }),
+    );
+    rows.push(
+      ...(page?.rows.filter(
+        (row) => row.kind === "deposit" && (!reference || row.bank_reference === wanted),
+      ) ?? []),
+    );
+    path = page?.next;
+  } while (path && wanted && rows.length === 0);
   const deposits = await Promise.all(
     rows.slice(0, maxDeposits).map(
       async (row): Promise<Deposit> => ({
@@ -35,5 +53,5 @@ export async function loadRecentDeposits({ exchange, currency }: BankAccount, si
       }),
     ),
   );
-  return { deposits, hasOlder: rows.length > maxDeposits || page?.next !== undefined };
+  return { deposits, hasOlder: !reference && (rows.length > maxDeposits || path !== undefined) };
 }

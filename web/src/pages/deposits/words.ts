@@ -4,6 +4,8 @@ export const words = inBothLanguages(
   {
     summary: "Money that the settlement bank has received for members' accounts.",
     noAccount: "Only an exchange and its settlement bank can record deposits",
+    findByReference: "Find by reference",
+    noSuchReference: "No deposit has this bank reference",
     recent: "Recent deposits",
     empty: "No recent deposits",
     truncated: (count: number) => `The table and its CSV file contain only the latest ${count} deposits.`,
@@ -27,6 +29,8 @@ export const words = inBothLanguages(
   {
     summary: "结算银行为成员账户收到的款项。",
     noAccount: "只有数据交易机构及其结算银行可以记录入金",
+    findByReference: "按流水号查找",
+    noSuchReference: "没有使用该银行流水号的入金",
     recent: "近期入金",
     empty: "近期没有入金",
     truncated: (count) => `本表及其 CSV 文件仅包含最近 ${count} 笔入金。`,

@@ -12,26 +12,24 @@ import { isInProgress, NextTask } from "../../deals/status.tsx";
 import { dealColumn, statusColumn } from "../../deals/tables.tsx";
 import { words as dealWords } from "../../deals/words.ts";
 import { amountColumn, countColumn, organisationColumn } from "../../ledger/columns.tsx";
+import { daysWaited } from "../../ledger/deal/Wait.tsx";
 import { ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { exchangesOnly } from "../../month_end/exchanges_only.tsx";
-import { dayMs } from "../../time.ts";
 import { words } from "./words.ts";
 
 type Row = Awaited<ReturnType<typeof loadDesk>>[number];
 
-/** A deal's wait counts from its last change. */
 async function loadDesk(exchange: string, signal: AbortSignal) {
   const [{ sales }, nowMs] = await Promise.all([loadOpenOrders(exchange, signal), ledgerTime(signal)]);
   return sales
     .filter((row) => row.exchange === exchange && isInProgress(row.status))
-    .map((row) => ({
-      ...row,
-      stage: stageOf(row.status) ?? "disputed",
-      days: Math.floor((nowMs - Number(row.updatedMs)) / dayMs),
-      duties: row.tasks.filter(({ optional }) => !optional),
-    }))
-    .sort((a, b) => Number(a.updatedMs) - Number(b.updatedMs));
+    .map((row) => {
+      const duties = row.tasks.filter(({ optional, upcoming }) => !optional && !upcoming);
+      const days = duties[0] ? daysWaited(duties[0], nowMs) : 0;
+      return { ...row, stage: stageOf(row.status) ?? "disputed", days, duties };
+    })
+    .sort((a, b) => b.days - a.days || Number(a.updatedMs) - Number(b.updatedMs));
 }
 
 export default exchangesOnly(function Desk({ who, query }) {

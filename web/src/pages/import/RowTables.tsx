@@ -3,9 +3,11 @@ import { excerpt, excerpts, rowList } from "circula/internal";
 import type { ComponentChildren } from "preact";
 import { EnglishDetail } from "../../components/errors/EnglishDetail.tsx";
 import { useExplain } from "../../components/errors/explain.ts";
+import { outcomeOf } from "../../components/errors/outcome.ts";
 import { Loading } from "../../components/Loading.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
+import { language } from "../../language.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { subjectAddress } from "../../ledger/subject_address.ts";
 import { wordFor } from "../../ledger/words.ts";
@@ -48,7 +50,12 @@ export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
   const explain = useExplain(hasRefusal);
   if (hasRefusal && !explain) return <Loading />;
   const describe = ({ problem, cause = problem, value, detail, message }: RowProblem) => {
-    const quoted = ["refused", "too_many"].includes(problem) ? value : excerpt(value);
+    const quoted =
+      problem === "refused"
+        ? `“${outcomeOf(value)?.[language()] ?? value}”`
+        : problem === "too_many"
+          ? value
+          : excerpt(value);
     const shown = problem === "not_member" && detail ? `${quoted} (${detail})` : quoted;
     const refusal = problem === "refused" ? explain?.({ code: value, detail, message }) : undefined;
     const reason = refusal?.original ? refusal.cause + refusal.remedy : (refusal?.cause ?? detail);

@@ -81,7 +81,7 @@ export function Ranking({ of, by }: { of: Statement; by: "product" | "buyer" }) 
     csv: (row) => buyersOf(row).join("; "),
   };
   const sales = textColumn<Group>(say.sales, (row) =>
-    String(distinct(row.lines, (line) => line.sale).length),
+    String(distinct(select(row.lines, { cause: "sales" }), (line) => line.sale).length),
   );
   const columns = [name, ...(by === "product" ? [buyers] : []), { ...sales, figures: true, isMinor: true }];
   return (

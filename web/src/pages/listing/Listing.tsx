@@ -142,6 +142,7 @@ function Product({ page, reader, lacksOffer }: ProductProps) {
           {status === "upcoming" ? say.notStarted : say.closed}
         </Banner>
       )}
+      {page.isOverCap && <Banner tone="warning">{say.overCap}</Banner>}
       {status === "listed" && page.lacksFiles && (
         <Banner tone="inactive" actions={alternatives}>
           {say.lacksFiles}

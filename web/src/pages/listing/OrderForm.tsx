@@ -1,4 +1,5 @@
-import { ledgerTerms, objectText, type Shape } from "circula";
+import { objectText, type Shape } from "circula";
+import { basicTerms } from "circula/internal";
 import { useState } from "preact/hooks";
 import standard from "../../../../definitions/contract_defaults.json";
 import { readAddress, to } from "../../address.ts";
@@ -41,7 +42,7 @@ function wholeNumber(text: string, max: number): number | undefined {
 }
 
 /** "public-interest" has the same Chinese name as "public-welfare", and is the code that the rules know. */
-const usualPurposes = Object.keys(ledgerTerms.en.purposes).filter((code) => code !== "public-welfare");
+const usualPurposes = Object.keys(basicTerms.en.purposes).filter((code) => code !== "public-welfare");
 
 function purposeChoices({ purposes, operated }: ProductPage): readonly string[] {
   if (operated) return [...new Set([...purposes, ...publicPurposes])];

@@ -4,8 +4,9 @@ import { LoadedTable } from "../../components/Table.tsx";
 import { organisationColumn } from "../../ledger/columns.tsx";
 import { relatedTo } from "../../ledger/queries.ts";
 import { RestrictionMark } from "../../ledger/restriction/Restriction.tsx";
+import { standingOf } from "../../ledger/standing.ts";
 import { words } from "../../listings/listing_words.ts";
-import { type Offer, Price, statusAt } from "../../listings/offer.tsx";
+import { type Offer, Price } from "../../listings/offer.tsx";
 import { useLoaded } from "../../loaded.ts";
 import type { ProductPage } from "./load.ts";
 
@@ -15,7 +16,7 @@ export function OtherOffers({ page }: { page: ProductPage }) {
       const all = await relatedTo<Offer>(`product/${page.offer.product}`, ["listing"], signal, {
         open: true,
       });
-      return all.filter(({ id, fields }) => id !== page.id && statusAt(fields, page.nowMs) === "listed");
+      return all.filter((one) => one.id !== page.id && standingOf(one) === "listed");
     },
     [page.id],
   );

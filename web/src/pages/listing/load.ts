@@ -6,7 +6,8 @@ import { isStanding } from "../../ledger/deal/standing_offer.ts";
 import type { OperatedFields, OperationFields } from "../../ledger/operation/terms.ts";
 import { ifFound, ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
-import { type Offer, statusAt } from "../../listings/offer.tsx";
+import { standingOf } from "../../ledger/standing.ts";
+import type { Offer } from "../../listings/offer.tsx";
 
 export type ProductPage = Awaited<ReturnType<typeof loadListing>>;
 
@@ -49,7 +50,9 @@ export async function loadListing(id: string, reader: string | undefined, signal
     operated: operated?.fields,
     purposes: offer.purposes.length > 0 ? offer.purposes : (operation?.fields.purposes ?? []),
     attestations,
-    status: statusAt(offer, nowMs),
+    // Orders for a public purpose are free, and remain possible.
+    status: standingOf(listing).replace("over_cap", "listed"),
+    isOverCap: standingOf(listing) === "over_cap",
     restriction,
     lacksFiles: await isMissing,
     obstacle: reader ? await obstacleFor(reader, cheapest, sellers, signal) : undefined,

@@ -7,6 +7,7 @@ import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { GetData } from "../../delivery/GetData.tsx";
@@ -32,9 +33,10 @@ import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { SubjectProof } from "../../proof/Proof.tsx";
 import { History } from "./History.tsx";
-import { OpenTasks } from "./OpenTasks.tsx";
 import { Related } from "./Related.tsx";
 import { words } from "./words.ts";
+
+const OpenTasks = lazy(() => import("./OpenTasks.tsx"));
 
 /** Others, such as an account, have no documents but can have a long history. */
 const kindsWithDocuments =

@@ -1,4 +1,4 @@
-import { ledgerTerms } from "circula";
+import { basicTerms } from "circula/internal";
 import { useMemo } from "preact/hooks";
 import { alignedShares } from "../../amount.ts";
 import type { Column } from "../../components/Table.tsx";
@@ -27,7 +27,7 @@ export function Holdings({ oid, nowMs, onShown }: Props) {
     (value ?? []).flatMap(({ rights }) => rights.map((one) => shareOf(one, oid))),
   );
   const shareColumn = (letter: "H" | "U" | "O"): Column<HeldTitle> => ({
-    title: capitalised(ledgerTerms[language()].rights[letter]),
+    title: capitalised(basicTerms[language()].rights[letter]),
     figures: true,
     show: (title) => aligned(shareOf(rightOf(title, letter), oid) || undefined),
     csv: (title) => String(shareOf(rightOf(title, letter), oid) / 10_000),

@@ -8,6 +8,7 @@ import { amountColumn, dateColumn, linkedColumn, organisationColumn } from "../.
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { Status, statusColumn } from "../../ledger/Status.tsx";
+import { standingOf } from "../../ledger/standing.ts";
 import { words } from "./words.ts";
 
 export type Payout = RelatedSubject<Shape<"PayoutState">> & Pick<Shape<"PayoutSubject">, "frozen_by">;
@@ -24,7 +25,7 @@ interface Props {
 export function PayoutTable({ payouts, more, who, actions, allowsLateReturn }: Props) {
   const say = words();
   const requested = dateColumn<Payout>(say.requested, ({ fields }) => `${fields.ordered_at_s}000`);
-  const status = statusColumn<Payout>(statusOf);
+  const status = statusColumn<Payout>(standingOf);
   const party = (role: "payee" | "exchange") =>
     payouts.some(({ fields }) => fields[role] !== who.oid)
       ? [organisationColumn<Payout>(say[role], ({ fields }) => fields[role])]
@@ -53,7 +54,7 @@ export function PayoutTable({ payouts, more, who, actions, allowsLateReturn }: P
         payout.frozen_by ? (
           <Badge tone="frozen">{say.accountFrozen}</Badge>
         ) : (
-          <Status of={statusOf(payout)} />
+          <Status of={standingOf(payout)} />
         ),
     },
     {
@@ -73,5 +74,3 @@ export function PayoutTable({ payouts, more, who, actions, allowsLateReturn }: P
     />
   );
 }
-
-const statusOf = ({ fields, frozen_by }: Payout) => (frozen_by ? "frozen" : fields.status);

@@ -2,8 +2,9 @@ import { hasLateReturns, hasPayoutRequests } from "circula/internal";
 import { useState } from "preact/hooks";
 import { ObjectActions } from "../../actions/ObjectActions.tsx";
 import { to } from "../../address.ts";
-import { figure } from "../../amount.ts";
+import { figure, money } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
+import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { lazy } from "../../components/lazy.tsx";
@@ -13,6 +14,7 @@ import { loadTasks } from "../../ledger/deal/next.ts";
 import { ledgerTime, relatedPath, relatedTo, rulesInForce } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { listAt, useList } from "../../loaded_list.ts";
+import { unsignedPayouts } from "./load.ts";
 import { type Payout, PayoutTable } from "./PayoutTable.tsx";
 import { words } from "./words.ts";
 
@@ -31,6 +33,7 @@ function Payouts({ who }: MemberPageProps) {
         isBank ? loadTasks({ for: who.oid, kind: "payout" }, signal) : [],
         rulesInForce(signal),
         ledgerTime(signal),
+        unsignedPayouts(who.oid, signal),
       ]),
     [who.oid],
   );
@@ -38,7 +41,7 @@ function Payouts({ who }: MemberPageProps) {
   const value = list.value && loaded.value && ([list.value, ...loaded.value] as const);
   return (
     <Answer of={{ ...(list.problem ? list : loaded), value }}>
-      {([payouts, pending, rules, nowMs]) => (
+      {([payouts, pending, rules, nowMs, unsigned]) => (
         <>
           <PageHeader
             title={say.payouts}
@@ -60,6 +63,14 @@ function Payouts({ who }: MemberPageProps) {
             {say.summary}
           </PageHeader>
           {list.more ? <TotalsOnDemand oid={who.oid} /> : payouts.length > 0 && <Totals payouts={payouts} />}
+          {unsigned.map(({ request, amount_minor = "0", currency = "" }) => (
+            <Banner
+              key={request}
+              tone="pending"
+              title={say.unsigned(money(amount_minor, currency))}
+              actions={<Button href={to("inbox", request)}>{say.viewRequest}</Button>}
+            />
+          ))}
           <PayoutTable
             payouts={payouts}
             more={list.more}

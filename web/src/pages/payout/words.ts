@@ -34,6 +34,7 @@ export const words = inBothLanguages(
       "No registered account is available, so enter the number that the settlement bank has on file. This page cannot check it. The ledger stores only its digest (a digital fingerprint), which the bank can compare before it pays. An approval policy can limit payouts to registered accounts; for members who joined on a site, it does so from 24 hours after activation.",
     enterAccount: "Enter the full account number.",
     chooseAccount: "Choose a bank account.",
+    unsigned: (amount: string) => `A payout of ${amount} is waiting for another signature`,
     duplicate: "Possible duplicate",
     duplicateWhy: (amount: string, at: string) =>
       `You requested ${amount} on ${at}. A second request is paid separately.`,
@@ -72,6 +73,7 @@ export const words = inBothLanguages(
       "暂无可用的已登记账户，请填写在结算银行预留的账号。本页无法校验账号；账本只保存其摘要（数字指纹），供银行在出金前比对。审批策略可限定只向已登记的账户出金；通过网站加入的成员，启用满 24 小时后即受此限制。",
     enterAccount: "请填写完整的银行账号。",
     chooseAccount: "请选择银行账户。",
+    unsigned: (amount) => `一笔 ${amount} 的出金申请尚待会签`,
     duplicate: "可能重复申请",
     duplicateWhy: (amount, at) => `您已于${at}申请出金 ${amount}。再次申请将另行出金。`,
     viewPayouts: "查看出金记录",

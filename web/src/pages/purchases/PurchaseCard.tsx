@@ -7,7 +7,7 @@ import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { words } from "../../deals/purchase_words.ts";
-import { DealStatus, NextTask, ProductName } from "../../deals/status.tsx";
+import { DealStatus, NextTask, ProductName, updatesRow } from "../../deals/status.tsx";
 import { GetData } from "../../delivery/GetData.tsx";
 import { justBought } from "../../delivery/just_bought.ts";
 import { accessRows } from "../../delivery/rows.tsx";
@@ -37,7 +37,9 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
       event && settled_minor !== "0" ? `event/${event}` : [],
     ) ?? [];
   const ownTasks =
-    contract?.tasks.filter(({ actors, optional }) => actors.includes(reader) && !optional) ?? [];
+    contract?.tasks.filter(
+      ({ actors, optional, upcoming }) => actors.includes(reader) && !optional && !upcoming,
+    ) ?? [];
   return (
     <article class="card stack">
       <div class="spread">
@@ -58,7 +60,7 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
               " · ",
               say.boughtOn(day(`${contract.signed_at_s}000`)),
               " · ",
-              <span class="unbroken">{money(contract.total_minor, contract.currency)}</span>,
+              <span class="unbroken">{money(contract.netMinor, contract.currency)}</span>,
             ]}
           </p>
         </div>
@@ -90,6 +92,7 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
         <Facts
           isPaired
           rows={[
+            updatesRow(contract?.deal),
             ...accessRows(entitlement),
             [say.nextStep, ownTasks[0] && <NextTask of={ownTasks} reader={reader} />],
           ]}

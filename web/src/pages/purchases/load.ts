@@ -9,7 +9,9 @@ import { ifReadable, subjectFields, subjectsWithIds } from "../../ledger/queries
 import { subjectKey } from "../../ledger/subject_address.ts";
 
 export type Purchase = ReturnType<typeof purchasesOf>[number];
-export type PurchaseSubject = RelatedSubject<AnyLicence> & { readonly contract?: Contract | undefined };
+export type PurchaseSubject = RelatedSubject<AnyLicence> & {
+  readonly contract?: RelatedSubject<Contract> | undefined;
+};
 
 /** The licences that the buyer holds, each with its contract unless a holder granted it directly. */
 export async function withContracts(
@@ -23,7 +25,7 @@ export async function withContracts(
     held.flatMap(({ fields }) => fields.contract || []),
     signal,
   );
-  const contracts = new Map(found.map(({ id, fields }) => [id, fields]));
+  const contracts = new Map(found.map((one) => [one.id, one]));
   return held.map((licence) => ({ ...licence, contract: contracts.get(licence.fields.contract ?? "") }));
 }
 
@@ -34,7 +36,7 @@ export function purchasesOf(subjects: readonly PurchaseSubject[], pending: Pendi
     return {
       id,
       licence,
-      contract: contract && { ...contract, ...progressOf(id, contract, pending) },
+      contract: contract && { ...contract.fields, deal: contract.deal, ...progressOf(contract, pending) },
       isCurrent: ["active", "upcoming"].includes(licence.status),
     };
   });

@@ -7,7 +7,10 @@ import { type Duty, loadDuties } from "../../ledger/security/duties.ts";
 import { type ExportTotals, loadTerms } from "../../ledger/security/exports.ts";
 
 /** A task that asks for an attestation, with its subject. */
-export type Missing = Next & { readonly id: string; readonly subject: string };
+export type Missing = Next & {
+  readonly id: string;
+  readonly subject: string;
+};
 
 export interface YearTotals extends RelatedSubject<ExportTotals> {
   readonly exporter: string;
@@ -42,6 +45,10 @@ const asMissing = (duty: Duty): Missing => ({
   ...duty,
   actors: [duty.owed_by],
   optional: false,
+  waiting: [],
+  meanwhile: "duty_open",
+  since: "",
+  since_ms: "",
   overdue: duty.status === "overdue",
 });
 

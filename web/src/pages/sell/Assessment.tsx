@@ -13,7 +13,7 @@ import { Organisation } from "../../ledger/NameLinks.tsx";
 import { useLoaded } from "../../loaded.ts";
 import { RequestAssessment } from "../../messages/RequestAssessment.tsx";
 import { words as messageWords } from "../../messages/thread_list_words.ts";
-import { portalOfThread, threadPath } from "../../messages/threads.ts";
+import { askThread, portalOfThread } from "../../messages/threads.ts";
 import { askPortal } from "../../portal/client.ts";
 import type { ThreadList } from "../../portal/types.ts";
 import type { StageRequest } from "../../selling/requests.ts";
@@ -39,7 +39,7 @@ async function askOnce({ product, chosen }: Props, signal: AbortSignal) {
   const { requestOf, requestTerms } = messageWords();
   const text = `${requestOf(terms().kinds.compliance)} ${requestTerms}`;
   const json = { text, nonce: toHex(parseObjectId(product).id) };
-  await askPortal(portal, threadPath(`${product}.${chosen}`), { json });
+  await askThread(portal, `${product}.${chosen}`, { json });
   return chosen;
 }
 

@@ -6,6 +6,7 @@ import { hasUnitPrice, listingPrice } from "../../ledger/listing_price.ts";
 import { isLive, type Offer } from "../../ledger/offers.ts";
 import { LiveStatus } from "../../ledger/restriction/Restriction.tsx";
 import { statusColumn } from "../../ledger/Status.tsx";
+import { standingOf } from "../../ledger/standing.ts";
 import { words } from "./words.ts";
 
 interface Props extends Pick<TableProps<Offer>, "caption" | "rows" | "more" | "empty"> {
@@ -42,9 +43,9 @@ export function ListingTable({ isExchange, ...table }: Props) {
           show: ({ listing }) => listingPrice(listing.fields),
         },
         {
-          ...statusColumn(({ listing }) => listing.fields.status),
+          ...statusColumn(({ listing }) => standingOf(listing)),
           show: ({ listing }) => (
-            <LiveStatus subject={`listing/${listing.id}`} status={listing.fields.status} />
+            <LiveStatus subject={`listing/${listing.id}`} status={standingOf(listing)} />
           ),
         },
         { title: say.action, show: action },

@@ -98,7 +98,11 @@ export function RequestNotice({ request, restart }: { request: StageRequest; res
   ];
   if (status === "open") {
     return (
-      <Banner tone="pending" title={say.waiting.signers} actions={actions}>
+      <Banner
+        tone="pending"
+        title={request.stage === "split" ? say.splitWaits : say.waiting.signers}
+        actions={actions}
+      >
         <p>
           <AwaitedSigners request={request} />
         </p>

@@ -72,6 +72,7 @@ export const words = inBothLanguages(
 
     mustSign: (signers: Part, deadline: string): Part => [signers, ` must sign by ${deadline}.`],
     mustSubmit: (deadline: string) => `All parties have signed. Submit the request by ${deadline}.`,
+    splitWaits: "The new revenue split is waiting for signatures",
     staysOpen: "A new request does not cancel this one. Ask a signer to decline it.",
     declined: (signer: Part): Part => [signer, " declined the request"],
     requestExpired: "The request expired before it was completed",
@@ -172,6 +173,7 @@ export const words = inBothLanguages(
 
     mustSign: (signers, deadline) => ["待", signers, `签署，期限为${deadline}。`],
     mustSubmit: (deadline) => `各方均已签署，请提交该请求，期限为${deadline}。`,
+    splitWaits: "新的分成方案尚待会签",
     staysOpen: "发起新请求不会撤销该请求，请联系签署方拒签。",
     declined: (signer) => [signer, "已拒签"],
     requestExpired: "该请求未完成，现已过期",

@@ -37,6 +37,7 @@ function columns(): Column<Row>[] {
       figures: true,
     },
     figure("answered_late"),
+    figure("unanswered"),
     { ...figure("overdue"), show: late },
   ];
 }

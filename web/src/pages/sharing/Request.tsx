@@ -7,15 +7,16 @@ import type { Who } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { FileCheck } from "../../components/FileCheck.tsx";
-import { Columns, Section } from "../../components/Layout.tsx";
+import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
-import { Timeline } from "../../components/Timeline.tsx";
+import { Timeline, type TimelineEvent } from "../../components/Timeline.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { GetData } from "../../delivery/GetData.tsx";
 import { Documents } from "../../documents/Documents.tsx";
 import { organisationColumn } from "../../ledger/columns.tsx";
+import { type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { readSubject } from "../../ledger/queries.ts";
 import type { Duty } from "../../ledger/security/duties.ts";
@@ -39,20 +40,46 @@ function Request({ path: [id = ""], who }: MemberPageProps) {
 
 async function load(id: string, signal: AbortSignal) {
   const request = await readSubject<RequestFields>(`share/${encodeURIComponent(id)}`, signal);
-  const { duties, ledger_time_ms } = await ask<Shape<"Duties">>(`/v1/duties?of=${request.subject}`, {
+  const { duties } = await ask<Shape<"Duties">>(`/v1/duties?of=${request.subject}`, {
     signal,
   });
   const conditions = await loadConditions(request.fields, signal);
-  return { request, duties, conditions, nowMs: Number(ledger_time_ms) };
+  const history = await historyOf<RequestFields>(request.subject, signal);
+  return { request, duties, conditions, changes: history?.rows ?? [] };
 }
 
 /** The ledger permits at most one of these at a time. */
 const nextSteps = ["grant", "complete", "provided", "corrected"] as const;
 const otherSteps = ["refuse", "ask", "extend", "correct", "suspend", "resume", "end"] as const;
 
+/** Each change contains the whole request. */
+function eventsOf(changes: readonly HistoryRow<RequestFields>[]): TimelineEvent[] {
+  const { events } = words();
+  return changes.flatMap(({ fields: now, time_ms }, at) => {
+    const before: Partial<RequestFields> = changes[at - 1]?.fields ?? {};
+    const steps = ["requested", "asked", "completed", "refused", "granted", "provided", "ended"] as const;
+    const step = steps.find((one) => timeMs(now[`${one}_at_s`]) !== timeMs(before[`${one}_at_s`]));
+    const event = (title: string, detail?: string) => ({
+      title,
+      at: time_ms,
+      detail: detail && <UserText text={detail} />,
+    });
+    if (step)
+      return event(events[step], ["asked", "refused", "ended"].includes(step) ? now.reason : undefined);
+    if (now.status === "suspended" && before.status !== "suspended")
+      return event(events.suspended, now.reason);
+    if (before.status === "suspended" && now.status !== "suspended") return event(events.resumed);
+    const { defect, response, corrected_at_s } = now.correction ?? {};
+    if (now.corrections !== before.corrections) return event(events.defect, defect);
+    return timeMs(corrected_at_s) !== timeMs(before.correction?.corrected_at_s)
+      ? event(events.corrected, response)
+      : [];
+  });
+}
+
 type DetailsProps = Awaited<ReturnType<typeof load>> & { who: Who; reload: () => void };
 
-function Details({ request, duties, conditions, nowMs, who, reload }: DetailsProps) {
+function Details({ request, duties, conditions, changes, who, reload }: DetailsProps) {
   const say = words();
   const { id, fields } = request;
   const { name = "", catalogue = "", provider = "", receiver = "", decided_by } = fields;
@@ -63,9 +90,7 @@ function Details({ request, duties, conditions, nowMs, who, reload }: DetailsPro
       style: at < nextSteps.length ? "primary" : undefined,
     }),
   );
-  const events = (Object.keys(say.events) as (keyof typeof say.events)[])
-    .map((event) => ({ title: say.events[event], at: timeMs(fields[`${event}_at_s`]) }))
-    .filter(({ at }) => at);
+  const events = eventsOf(changes);
   const documents = new Map(
     (["document", "supplement", "basis"] as const).map((field) => [
       fields[field]?.digest ?? "",
@@ -83,7 +108,7 @@ function Details({ request, duties, conditions, nowMs, who, reload }: DetailsPro
       <PageHeader
         context={<a href={to("sharing")}>{say.request}</a>}
         title={<UserText text={name} />}
-        status={<RequestStatus of={fields} nowMs={nowMs} />}
+        status={<RequestStatus of={request} />}
         actions={<ObjectActions key={request.version} id={id} by={who.oid} main={actions} />}
         proof={<SubjectProof of={request} covers={say.requestCovers} />}
       />
@@ -95,13 +120,13 @@ function Details({ request, duties, conditions, nowMs, who, reload }: DetailsPro
       />
       <Columns side={history}>
         {receiver === who.oid && timeMs(fields.granted_at_s) && <GetData of={request} onOutdated={reload} />}
-        <Section title={say.request}>
+        <Section title={timeMs(fields.granted_at_s) ? say.grantedTerms : say.request}>
           <Facts
             rows={[
               [say.entry, <TitleName id={catalogue} />],
               [say.provider, <Organisation oid={provider} />],
               [say.receiver, <Organisation oid={receiver} />],
-              ...requestRows(fields, conditions, fields.requested),
+              ...requestRows(fields, conditions),
               [say.decidedBy, decided_by && <Organisation oid={decided_by} />],
             ]}
           />
@@ -113,10 +138,10 @@ function Details({ request, duties, conditions, nowMs, who, reload }: DetailsPro
             mismatch={say.fileDiffers}
           />
         </Section>
-        {timeMs(fields.granted_at_s) && (
-          <Section title={say.grantedTerms}>
-            <Facts rows={termsRows(fields.terms)} />
-          </Section>
+        {timeMs(fields.granted_at_s) && JSON.stringify(fields.terms) !== JSON.stringify(fields.requested) && (
+          <Disclosure title={say.requestedTerms}>
+            <Facts rows={termsRows(fields.requested)} />
+          </Disclosure>
         )}
         <ThreadPanel id={id} />
       </Columns>

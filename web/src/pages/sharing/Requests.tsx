@@ -1,25 +1,22 @@
 import { to } from "../../address.ts";
-import type { RelatedSubject } from "../../api_types.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { dayColumn, nameColumn, organisationColumn } from "../../ledger/columns.tsx";
-import { ledgerTime, relatedTo } from "../../ledger/queries.ts";
+import { relatedTo } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { dueMs, type RequestFields, stageOf, stageTones, timeMs } from "../../sharing/stage.ts";
+import { type RequestFields, type Request as Row, stageOf, stageTones, timeMs } from "../../sharing/stage.ts";
 import { words } from "../../sharing/words.ts";
 
-type Row = RelatedSubject<RequestFields>;
-
-export function RequestStatus({ of, nowMs }: { of: RequestFields; nowMs: number }) {
+export function RequestStatus({ of }: { of: Row }) {
   const say = words();
-  const stage = stageOf(of, nowMs);
+  const stage = stageOf(of);
   return (
     <span class="row">
       <Badge tone={stageTones[stage]}>{say.stages[stage]}</Badge>
-      {(dueMs(of, nowMs) ?? Infinity) <= nowMs && <Badge tone="overdue">{say.overdue}</Badge>}
+      {of.overdue && <Badge tone="overdue">{say.overdue}</Badge>}
     </span>
   );
 }
@@ -34,15 +31,12 @@ interface Props {
 /** The requests that the reader may see, the earliest deadline first. */
 export function Requests({ of, side }: Props) {
   const say = words();
-  const loaded = useLoaded(
-    (signal) => Promise.all([relatedTo<RequestFields>(of, ["share"], signal), ledgerTime(signal)]),
-    [of],
-  );
+  const loaded = useLoaded((signal) => relatedTo<RequestFields>(of, ["share"], signal), [of]);
   const other = side === "receiver" ? "provider" : "receiver";
   return (
     <Answer of={loaded} isPart>
-      {([all, nowMs]) => {
-        const due = ({ fields }: Row) => dueMs(fields, nowMs);
+      {(all) => {
+        const due = ({ due_ms }: Row) => Number(due_ms) || undefined;
         const rank = (row: Row) => due(row) ?? Number.MAX_SAFE_INTEGER;
         const rows = all
           .filter(({ fields }) => !side || `org/${fields[side]}` === of)
@@ -52,8 +46,8 @@ export function Requests({ of, side }: Props) {
           organisationColumn(say[other], ({ fields }) => fields[other]),
           {
             title: say.status,
-            show: ({ fields }) => <RequestStatus of={fields} nowMs={nowMs} />,
-            csv: ({ fields }) => say.stages[stageOf(fields, nowMs)],
+            show: (row) => <RequestStatus of={row} />,
+            csv: (row) => say.stages[stageOf(row)],
           },
           {
             ...dayColumn<Row>(say.events.requested, ({ fields }) => timeMs(fields.requested_at_s)),

@@ -1,13 +1,25 @@
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
 import { count } from "../../amount.ts";
+import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
 import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { Table } from "../../components/Table.tsx";
+import { daysWaited } from "../../ledger/deal/Wait.tsx";
+import { words as dealWords } from "../../ledger/deal/words.ts";
 import { actionName, taskColumns, tasksCsv } from "../../tasks/columns.tsx";
-import { addressOf, batchAddress, canBatch, itemKey, maxBatch, type Task } from "../../tasks/task.ts";
+import {
+  addressOf,
+  batchAddress,
+  canBatch,
+  itemKey,
+  maxBatch,
+  oldestFirst,
+  queueOf,
+  type Task,
+} from "../../tasks/task.ts";
 import type { ToDoQueue } from "../../tasks/to_do.tsx";
 import { words } from "../../tasks/words.ts";
 import { dayMs } from "../../time.ts";
@@ -18,13 +30,21 @@ export function TaskList({ queue: { tasks, toDo, nowMs }, filter }: { queue: ToD
   const say = words();
   const optional = tasks.filter(({ next, approval }) => next.optional && !approval);
   const dueSoon = toDo.filter(({ next }) => !next.overdue && Number(next.due_ms) <= nowMs + weekMs);
-  const actions = [...new Set(toDo.map(({ next }) => next.action))];
+  const sorted = toDo.toSorted(oldestFirst);
+  const actions = [...new Set(sorted.map(queueOf))];
   const current = actions.includes(filter) ? filter : "";
-  const withAction = (action: string) => toDo.filter(({ next }) => !action || next.action === action);
-  const options = ["", ...actions].map(
-    (action) =>
-      [action, say.counted(action ? actionName(action) : say.all, withAction(action).length)] as const,
-  );
+  const withAction = (action: string) => sorted.filter((task) => !action || queueOf(task) === action);
+  const options = ["", ...actions].map((action) => {
+    const [oldest, ...rest] = withAction(action);
+    const age = oldest && dealWords().days(daysWaited(oldest.next, nowMs));
+    return [
+      action,
+      action && age ? say.queue(actionName(action), rest.length + 1, age) : say.counted(say.all, toDo.length),
+    ] as const;
+  });
+  // They would bury all other work.
+  const changes = withAction("listing_changes");
+  const isBundled = (task: Task) => !current && changes.length > 1 && changes.includes(task);
   const choose = (action: string) => location.assign(action ? to("tasks", { action }) : to("tasks"));
   return (
     <>
@@ -38,11 +58,24 @@ export function TaskList({ queue: { tasks, toDo, nowMs }, filter }: { queue: ToD
           <Select label={say.type} value={current} options={options} onChange={choose} />
         </FilterBar>
       )}
-      <SelectableTasks key={current} tasks={withAction(current)} />
+      {changes.length > 1 && (!current || current === "listing_changes") && (
+        <Banner
+          tone="pending"
+          title={options.find(([action]) => action === "listing_changes")?.[1]}
+          actions={<Button href={to("tasks", "listing_changes")}>{actionName("listing_changes")}</Button>}
+        />
+      )}
+      {(current || changes.length < 2 || changes.length < toDo.length) && (
+        <SelectableTasks
+          key={current}
+          tasks={withAction(current).filter((task) => !isBundled(task))}
+          nowMs={nowMs}
+        />
+      )}
       {optional.length > 0 && (
         <Table
           caption={say.optional}
-          columns={taskColumns(optional)}
+          columns={taskColumns(optional, nowMs)}
           rows={optional}
           file="possible-tasks"
           csv={() => tasksCsv(optional)}
@@ -53,7 +86,7 @@ export function TaskList({ queue: { tasks, toDo, nowMs }, filter }: { queue: ToD
 }
 
 /** The first selected task determines the action of the batch. */
-function SelectableTasks({ tasks }: { tasks: readonly Task[] }) {
+function SelectableTasks({ tasks, nowMs }: { tasks: readonly Task[]; nowMs: number }) {
   const say = words();
   const [addresses, setAddresses] = useState<readonly string[]>([]);
   const select = (chosen: readonly Task[]) => setAddresses(chosen.slice(0, maxBatch).map(addressOf));
@@ -65,7 +98,7 @@ function SelectableTasks({ tasks }: { tasks: readonly Task[] }) {
   const limit = Math.min(eligible.length, maxBatch);
   const hasBatch = new Set(selectable.map(({ next }) => next.action)).size < selectable.length;
 
-  const [name, ...columns] = taskColumns(tasks);
+  const [name, ...columns] = taskColumns(tasks, nowMs);
   const withCheckbox = (task: Task) => {
     const isSelected = selected.includes(task);
     return (
@@ -107,7 +140,7 @@ function SelectableTasks({ tasks }: { tasks: readonly Task[] }) {
         </p>
       )}
       <Table
-        caption={say.byDeadline}
+        caption={say.oldestFirst}
         columns={[hasBatch ? { ...name, show: withCheckbox } : name, ...columns]}
         rows={tasks}
         rowKey={addressOf}

@@ -18,6 +18,8 @@ import { InNotice } from "./InNotice.tsx";
 import { TaskList } from "./TaskList.tsx";
 
 const OpenTasks = lazy(() => import("./form/OpenTasks.tsx"));
+const Awaited = lazy(() => import("./Awaited.tsx"));
+const ListingChanges = lazy(() => import("../../requests/ListingChanges.tsx"));
 const Request = lazy(() => import("../../requests/Request.tsx"));
 const Requests = lazy(() => import("../../requests/Requests.tsx"));
 
@@ -33,7 +35,8 @@ export default membersOnly((props) => {
 /** Loads once, because a refresh would remove the result of a form as soon as its task is complete. */
 function Form(props: MemberPageProps) {
   const queue = useLoaded((signal) => loadQueue(props.who.oid, signal), []);
-  return <Answer of={queue}>{(value) => <OpenTasks {...props} queue={value} />}</Answer>;
+  const View = props.path[0] === "listing_changes" ? ListingChanges : OpenTasks;
+  return <Answer of={queue}>{(value) => <View {...props} queue={value} />}</Answer>;
 }
 
 function Queue({ who, query }: MemberPageProps) {
@@ -58,7 +61,10 @@ function Queue({ who, query }: MemberPageProps) {
               {who.kinds.includes("registrar") && <InNotice registrar={who.oid} nowMs={queue.nowMs} />}
             </>
           ) : (
-            <Requests key={view} oid={who.oid} tasks={queue.tasks} isOpen={view === "waiting"} />
+            <>
+              {view === "waiting" && <Awaited oid={who.oid} queue={queue} />}
+              <Requests key={view} oid={who.oid} tasks={queue.tasks} isOpen={view === "waiting"} />
+            </>
           )}
         </>
       )}

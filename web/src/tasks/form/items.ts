@@ -2,6 +2,7 @@
 
 import type { Shape } from "circula";
 import { hasApprovalInbox } from "circula/internal";
+import type { RelatedSubject } from "../../api_types.ts";
 import { imported } from "../../components/lazy.tsx";
 import { hasTariff } from "../../forms/kinds/metering.ts";
 import { availableFunds } from "../../funds/load.ts";
@@ -10,7 +11,8 @@ import { deliversFolder } from "../../ledger/deal/folder_delivery.ts";
 import { orderedProduct } from "../../ledger/deal/quantity.ts";
 import { historyOf } from "../../ledger/history.ts";
 import { titleSubject } from "../../ledger/names.ts";
-import { rulesInForce, subjectFields } from "../../ledger/queries.ts";
+import type { Capped } from "../../ledger/operation/price_cap.ts";
+import { rulesInForce, subjectFields, subjectsById } from "../../ledger/queries.ts";
 import { isPersonal } from "../../ledger/security/protection.ts";
 import { knownAgreedTotal } from "../../messages/agreed_price.ts";
 import { loadConditions } from "../../sharing/conditions.ts";
@@ -24,6 +26,7 @@ interface States {
   product: Shape<"ProductState">;
   order: Shape<"OrderState">;
   contract: Shape<"ContractState">;
+  operation_year: Shape<"OperationYearState">;
   payout: Shape<"PayoutState">;
   payout_accounts: Shape<"PayoutAccountsState">;
   dispute: DisputeFields;
@@ -51,12 +54,15 @@ export interface Item extends Task {
   readonly version?: Shape<"ProductVersionState"> | undefined;
   readonly licence?: Shape<"LicenceState"> | undefined;
   readonly ordered?: Shape<"ProductDescription"> | undefined;
+  readonly orderedMs?: number | undefined;
   /** A listing made before rules 3 has none. */
   readonly details?: Shape<"ListingDetails"> | undefined;
   /** The purchase order has a budget instead of a price. */
   readonly isMetered?: boolean;
   /** From the order's thread. */
   readonly agreedMinor?: bigint | undefined;
+  /** The products of an operation whose price caps the task concerns. */
+  readonly caps?: readonly RelatedSubject<Capped>[];
   readonly usage?: Shape<"UsageState"> | undefined;
   /** The milestone's latest delivery. */
   readonly delivery?: Shape<"DeliveryComplete"> | undefined;
@@ -123,6 +129,13 @@ async function extrasOf(
       version: product && (await subjectFields(`${subject}/${product.versions}`, signal)),
     };
   }
+  if (next.action === "adjust_price_caps") {
+    const operation = await subjectFields<Shape<"OperationState">>(
+      `operation/${task.fields.operation_id}`,
+      signal,
+    );
+    return { caps: await subjectsById("operated", operation?.products ?? [], signal) };
+  }
   const challenged = stateOf(task, "objection")?.subject;
   if (challenged) return { applicants: await loadApplicants(challenged, signal) };
   const request = stateOf(task, "share");
@@ -133,8 +146,10 @@ async function extrasOf(
       orderedProduct(order, signal),
       subjectFields<Shape<"ListingDetails">>(`listing_details/${order.listing}`, signal),
     ]);
+    const [placed] = (ordered?.unit === "month" && (await historyOf(subject, signal))?.rows) || [];
     return {
       ordered,
+      orderedMs: placed && Number(placed.time_ms),
       isMetered: order.total_minor !== "0" && (await hasTariff(order.listing)),
       agreedMinor: await knownAgreedTotal(id),
       details,

@@ -10,6 +10,8 @@ export interface TaskResponse {
   /** Selects the label among several responses, and any note. */
   readonly name?: keyof Words["responses"] | keyof Words["notes"];
   readonly kind: FormKind;
+  /** The organisation that must sign, if the reader only prepares the record. */
+  readonly author?: string | undefined;
   readonly fixed: Values;
   readonly initial?: Values;
   /** Required inputs that a batch fills in once. */

@@ -44,7 +44,7 @@ function contractTerms(item: Item, name: "sign" | "acceptAndSign"): TaskResponse
     isSubscription(item.ordered?.unit, offeredModes(item)) && {
       months: order.quantity,
       totalMinor: amountMinor(item),
-      startS: subscriptionStart(Number(order.open_until_s), item.nowMs),
+      startS: subscriptionStart(item.orderedMs ?? item.nowMs, Number(order.open_until_s), item.nowMs),
     };
   const paths = (...names: string[]) => names.map((name) => `sign.${name}`);
   return {
@@ -239,6 +239,12 @@ const responders: Readonly<Record<string, Responder>> = {
       shared: [`${name}.score_ppm`],
       each: name === "reject" ? ["findings"] : [],
     })),
+  send_invoice: (item) => [
+    { ...settlement(item), name: "sendInvoice", author: stateOf(item, "contract")?.exchange },
+  ],
+  close_period: ({ id, next: { scope } }) => [
+    { kind: "close", fixed: { agreement: id, from_s: scope?.from, to_s: scope?.to } },
+  ],
   settle: (item) => [settlement(item)],
   settle_instead: (item) => [settlement(item)],
   report: (item) => [
@@ -267,6 +273,19 @@ const responders: Readonly<Record<string, Responder>> = {
     const fixed = { "confirm.payee": payee, "confirm.exchange": exchange, "confirm.currency": currency };
     return [{ kind: "payout-account confirm", fixed, each: ["confirm.account", "confirm.salt"] }];
   },
+  pay_residual: (item) => {
+    const [, payee = "", exchange = "", currency = ""] = item.id.split(/[@/]/);
+    const fixed = { "residual.payee": payee, "residual.exchange": exchange, "residual.currency": currency };
+    const initial = { "residual.amount_minor": amount(item) };
+    return [
+      {
+        kind: "payout residual",
+        fixed,
+        initial,
+        each: [...Object.keys(initial), "residual.account", "residual.approver"],
+      },
+    ];
+  },
   ...clearingResponders,
   take_over: ({ id }) => [
     {
@@ -294,6 +313,7 @@ const responders: Readonly<Record<string, Responder>> = {
       each: ["answer.reason"],
     },
   ],
+  renew_title: ({ id }) => [{ kind: "title renew", fixed: { "renew.subject": id }, each: ["renew.to_s"] }],
   decide_objection: decideObjection,
   decide_instead: decideObjection,
   reply_objection: ({ id }) => [

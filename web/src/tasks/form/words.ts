@@ -5,6 +5,7 @@ export const words = inBothLanguages(
     gone: "Task not found",
     goneWhy: "It has been completed, has expired, or belongs to another organisation.",
     backToList: "Back to to-do list",
+    nextInQueue: "Next of this type",
     omitted: (count: number) => `${count} of the selected tasks can no longer be included.`,
     frozen: (regulator: Part): Part => [
       regulator,
@@ -70,6 +71,10 @@ export const words = inBothLanguages(
     },
 
     facts: {
+      income: "Income after refunds",
+      revenueCap: "Revenue cap",
+      priceCaps: "Current price caps",
+      period: "Period",
       agreedPrice: "Agreed price",
       account: "Bank account",
       unregistered:
@@ -130,6 +135,7 @@ export const words = inBothLanguages(
       issue: "Issue the certificate",
     },
     notes: {
+      sendInvoice: "The exchange receives the settlement with your invoice, and signs it.",
       deliverFile:
         "Skip this if your connector or your exchange delivers the product. It records each delivery, and a subscription's period when that ends.",
       yearReport:
@@ -170,6 +176,7 @@ export const words = inBothLanguages(
     gone: "未找到该事项",
     goneWhy: "该事项已办结、已失效，或不由本机构办理。",
     backToList: "返回待办",
+    nextInQueue: "下一项同类待办",
     omitted: (count) => `所选事项中有 ${count} 项已无法批量办理。`,
     frozen: (regulator) => [regulator, "已冻结收款方账户。出金前请先与监管机构确认。"],
     viewOrder: "查看监管命令",
@@ -230,6 +237,10 @@ export const words = inBothLanguages(
     },
 
     facts: {
+      income: "扣除退款后的收入",
+      revenueCap: "最高准许收入",
+      priceCaps: "现行上限收费标准",
+      period: "期间",
       agreedPrice: "协商价格",
       account: "银行账户",
       unregistered: "申请中只有账户的摘要（数字指纹），请向收款方的预留账户出金。",
@@ -289,6 +300,7 @@ export const words = inBothLanguages(
       issue: "核发登记凭证",
     },
     notes: {
+      sendInvoice: "数据交易机构将收到附有您发票的结算请求，并予以签署。",
       deliverFile: "产品由您的连接器或交易机构交付的，无需填写。每次交付会自动记录，订阅则在每期结束时记录。",
       yearReport: "请先在授权运营页面下载报告：查看详情，再选择年度。",
       refuseShare: "无条件共享的数据，仅在已无法共享时方可拒绝。",

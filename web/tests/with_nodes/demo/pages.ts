@@ -137,7 +137,8 @@ export function crawl(locale: keyof typeof variants): void {
 
     test("links lead to every route", () => {
       const reached = new Set(visited.values());
-      expect(Object.keys(routes).filter((route) => !reached.has(route))).toEqual([]);
+      // Only a chain that has restarted links to its losses; see losses.test.ts.
+      expect(Object.keys(routes).filter((route) => !reached.has(route))).toEqual(["losses"]);
     });
   });
 }

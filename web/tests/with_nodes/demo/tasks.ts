@@ -48,7 +48,7 @@ export default function tests(): void {
     "%s completes a task with the printed link and credential: %s",
     async (member, action, fill = defaultFills[action]) => {
       const { page, unlock } = await followPrintedLink(member);
-      await openTask(page, action);
+      await openTask(page, action, /^(?!.*Blocked)/s);
       await fill?.(page);
       await review(page);
       await unlock();

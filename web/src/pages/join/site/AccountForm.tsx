@@ -36,7 +36,8 @@ interface Props {
 export function AccountForm({ portal, kind, onSent, children }: Props) {
   const say = words();
   const purpose = kind === "join" ? "join" : "key";
-  const kept = keptState<{ visitor: Visitor; entries: Entries }>(kind);
+  const kept = keptState<{ visitor: Visitor; entries: Entries; sawCode: boolean }>(kind);
+  const [isCodeReplaced] = useState(kept.sawCode);
   const [step, setStep] = useState<"mail" | "details" | "code">(kept.visitor ? "details" : "mail");
   const [visitor, setVisitor] = useState(kept.visitor);
   const { entries, errors, change, validate } = useEntries(() => ({
@@ -45,7 +46,11 @@ export function AccountForm({ portal, kind, onSent, children }: Props) {
     person: account()?.name ?? "",
     ...kept.entries,
   }));
-  useKeeping(kind, { visitor, entries: { ...entries, licence: undefined } });
+  useKeeping(kind, {
+    visitor,
+    entries: { ...entries, licence: undefined },
+    sawCode: kept.sawCode || step === "code",
+  });
   const password = useNewPassword(entries.email);
   const [code] = useState(() => newRecoveryCode(portal.site?.scheme ?? "ed25519"));
   const [isWrittenDown, setWrittenDown] = useState(kind === "key");
@@ -93,7 +98,13 @@ export function AccountForm({ portal, kind, onSent, children }: Props) {
   if (step === "code") {
     const back = <Button onClick={() => setStep("details")}>{say.back}</Button>;
     return (
-      <WriteDown code={code} isBusy={isBusy} back={back} onChecked={() => attempt(send)}>
+      <WriteDown
+        code={code}
+        isReplacement={isCodeReplaced}
+        isBusy={isBusy}
+        back={back}
+        onChecked={() => attempt(send)}
+      >
         {problem && <Problem problem={problem} />}
       </WriteDown>
     );

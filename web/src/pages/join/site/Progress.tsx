@@ -28,6 +28,7 @@ import { ApplicationStatus } from "../../../joining/Details.tsx";
 import { registerKeys } from "../../../joining/site_application.ts";
 import { words as joinWords } from "../../../joining/words.ts";
 import { useLoaded } from "../../../loaded.ts";
+import { takeChosenListing } from "../../../portal/chosen_listing.ts";
 import type { Portal } from "../../../portal/client.ts";
 import { moment } from "../../../time.ts";
 import { type Found, findApplication, Status } from "../Applicant.tsx";
@@ -155,7 +156,7 @@ function Setup({ portal, application, officer }: Found & { officer: NewKey }) {
     await registerKeys(portal, application, officer);
     await signInWithVault(vault);
     if (sells) await unlockRegistered([officer]);
-    location.replace(sells ? to("new", "payout-account register") : to(""));
+    location.replace(sells ? to("new", "payout-account register") : takeChosenListing());
   };
   return (
     <>

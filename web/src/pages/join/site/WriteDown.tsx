@@ -13,6 +13,8 @@ import { words as joinWords } from "../../../joining/words.ts";
 interface Props {
   /** Its groups. */
   readonly code: readonly string[];
+  /** An earlier code was shown before the page was reloaded. */
+  readonly isReplacement: boolean | undefined;
   readonly isBusy: boolean;
   readonly back: ComponentChildren;
   readonly onChecked: () => void;
@@ -20,7 +22,7 @@ interface Props {
 }
 
 /** Shows a new recovery code, and then asks for its end with the code hidden. */
-export function WriteDown({ code, isBusy, back, onChecked, children }: Props) {
+export function WriteDown({ code, isReplacement, isBusy, back, onChecked, children }: Props) {
   const say = words();
   const [isHidden, setHidden] = useState(false);
   const [typed, setTyped] = useState("");
@@ -47,6 +49,7 @@ export function WriteDown({ code, isBusy, back, onChecked, children }: Props) {
         </Form>
       ) : (
         <Form submit={say.writtenDown} onSubmit={() => setHidden(true)} actions={back}>
+          {isReplacement && <Banner tone="warning" title={say.codeReplaced} />}
           <p>{say.writeDownWhy}</p>
           <pre class="secret recovery-code">{`${code.slice(0, 4).join(" ")}\n${code.slice(4).join(" ")}`}</pre>
           <Banner tone="warning">{say.writeDownWarning}</Banner>

@@ -28,9 +28,11 @@ import {
   type Description,
   type Entries,
   forget,
+  keepTyped,
   type PartName,
   save,
   savedKey,
+  withTyped,
 } from "../../../selling/saved.ts";
 import type { Flow } from "../flow.ts";
 import { hostFor } from "../hostable.ts";
@@ -119,10 +121,12 @@ function Questions({ flow, stage, onSigned, derived, host, lacksMandate, ...choi
   const say = words();
   const id = progress?.title.id;
   const saved = stage === "split" ? undefined : flow.saved;
-  const [edits, setEdits] = useState(() => {
+  const typedItem = `circula-selling ${seller.oid} ${id} ${stage}`;
+  const [edits, setEdits] = useState<Entries>(() => {
     for (const [file, audience] of saved?.audiences ?? []) if (audience) audiences.set(file, audience);
-    return saved?.entries ?? {};
+    return withTyped(saved?.entries ?? {}, typedItem);
   });
+  useEffect(() => keepTyped(edits, typedItem), [edits]);
   const [errors, setErrors] = useState<Partial<Record<PartName, Errors>>>({});
   const [draft, setDraft] = useState<{ records: NewRecord[]; key: string | undefined; isSaved: boolean }>();
   const [isBusy, setBusy] = useState(false);
@@ -210,6 +214,7 @@ function Questions({ flow, stage, onSigned, derived, host, lacksMandate, ...choi
   if (isPublishing) return <Banner tone="pending" title={hostingWords().publishing} />;
   if (draft) {
     const finish = async (created: Uint8Array | undefined) => {
+      sessionStorage.removeItem(typedItem);
       setPublishing(Boolean(toPublish));
       const isComplete = !toPublish || (await publishFirst(toPublish.host, toPublish.id, toPublish.uploaded));
       if (isComplete && (saved || toPublish) && ownKey && ownKey !== draft.key) await forget(ownKey);

@@ -11,6 +11,7 @@ import { PageHeader } from "../../../components/PageHeader.tsx";
 import { Tabs } from "../../../components/Tabs.tsx";
 import { UserText } from "../../../components/UserText.tsx";
 import { RecordForm } from "../../../forms/RecordForm.tsx";
+import { loadTasks } from "../../../ledger/deal/next.ts";
 import { isStanding } from "../../../ledger/deal/standing_offer.ts";
 import { taskAddress } from "../../../ledger/deal/task_address.ts";
 import { asTitle, type TitleFields } from "../../../ledger/holdings.ts";
@@ -55,10 +56,9 @@ async function load(id: string, oid: string, signal: AbortSignal) {
 
 /** The node lists a host's mandate as soon as that host has no listing and no delivery left. */
 async function afterDelisting(oid: string): Promise<string> {
-  const tasks = await ask<{ subjects: { id: string }[] }>(`/v1/tasks?kind=mandate&for=${oid}`).catch(
-    () => undefined,
-  );
-  const [mandate] = tasks?.subjects ?? [];
+  const { signal } = new AbortController();
+  const mandates = await loadTasks({ for: oid, kind: "mandate" }, signal).catch(() => []);
+  const mandate = mandates.find(({ tasks }) => tasks.some(({ action }) => action === "revoke_mandate"));
   return mandate ? taskAddress(mandate.id, "revoke_mandate") : to("listings", { tab: "ended" });
 }
 

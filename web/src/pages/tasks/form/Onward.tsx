@@ -10,8 +10,11 @@ import {
   batchAddress,
   canBatch,
   detailsAddress,
+  isActionable,
   itemKey,
+  oldestFirst,
   type Task,
+  workAddress,
 } from "../../../tasks/task.ts";
 
 async function loadFollowing(done: readonly Task[], by: string, signal: AbortSignal) {
@@ -25,8 +28,14 @@ async function loadFollowing(done: readonly Task[], by: string, signal: AbortSig
   );
   const first = own.find((task) => done.map(itemKey).includes(itemKey(task))) ?? own[0];
   const batch = own.filter((task) => !single && canBatch(task) && task.next.action === first?.next.action);
-  const others = pending.flatMap(({ tasks }) => tasks).filter(({ optional }) => !optional);
+  const others = pending
+    .flatMap(({ tasks }) => tasks)
+    .filter(({ optional, upcoming }) => !optional && !upcoming);
+  const queued = tasks
+    .filter((task) => isActionable(task) && !task.next.blocked && task.next.action === done[0]?.next.action)
+    .sort(oldestFirst);
   return {
+    queued: queued.find((task) => !done.map(addressOf).includes(addressOf(task))),
     own: first && {
       action: first.next.action,
       href: batch.length > 1 ? batchAddress(first.next.action, batch.map(itemKey)) : addressOf(first),
@@ -39,7 +48,8 @@ async function loadFollowing(done: readonly Task[], by: string, signal: AbortSig
 /** Follows completed tasks with the reader's next task on the same objects, or else names the party that acts next. */
 export function Onward({ done, by }: { done: readonly Task[]; by: string }) {
   const say = words();
-  const { own, other, details } = useLoaded((signal) => loadFollowing(done, by, signal), []).value ?? {};
+  const { own, other, details, queued } =
+    useLoaded((signal) => loadFollowing(done, by, signal), []).value ?? {};
   if (own)
     return (
       <Button kind="primary" href={own.href}>
@@ -60,6 +70,7 @@ export function Onward({ done, by }: { done: readonly Task[]; by: string }) {
           {say.viewDetails}
         </Button>
       )}
+      {queued && <Button href={workAddress(queued)}>{say.nextInQueue}</Button>}
     </>
   );
 }

@@ -9,6 +9,7 @@ import { taskName } from "../../../ledger/deal/words.ts";
 import { Organisation } from "../../../ledger/NameLinks.tsx";
 import { isObjectId, subjectAddress } from "../../../ledger/subject_address.ts";
 import { useLoaded } from "../../../loaded.ts";
+import { readEvent } from "../../../messages/unread.ts";
 import { TaskBadges } from "../../../tasks/columns.tsx";
 import { loadItems } from "../../../tasks/form/items.ts";
 import { words } from "../../../tasks/form/words.ts";
@@ -42,6 +43,8 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
       return { items, entries: await loadEntries(items, who.oid) };
     },
     [keys.join()],
+    // The thread below the form can agree another price.
+    { on: tasks[0]?.kind === "order" ? readEvent : [] },
   );
   useEffect(() => {
     const request = id.startsWith("ap-") ? id : tasks[0]?.needsSignature && tasks[0].approval;
@@ -75,7 +78,7 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
       {keys.length > tasks.length && <Banner tone="info" title={say.omitted(keys.length - tasks.length)} />}
       <Warnings task={first} reader={who.oid} />
       <Answer of={form} isPart>
-        {(loaded) => <TaskForm {...loaded} by={who.oid} />}
+        {(loaded) => <TaskForm key={String(loaded.items[0]?.agreedMinor)} {...loaded} by={who.oid} />}
       </Answer>
     </>
   );

@@ -17,6 +17,7 @@ import { quantityText } from "../../../ledger/deal/quantity.ts";
 import { optionLabel } from "../../../ledger/labels/labels.ts";
 import { words as meteringWords } from "../../../ledger/metering/words.ts";
 import { Organisation, TitleName } from "../../../ledger/NameLinks.tsx";
+import { priceCap } from "../../../ledger/operation/price_cap.ts";
 import { industryName, provinceName, regionName, sectorName } from "../../../ledger/places.ts";
 import { Occasion } from "../../../ledger/security/duty_columns.tsx";
 import { words as securityWords } from "../../../ledger/security/words.ts";
@@ -29,7 +30,7 @@ import { type Item, milestoneState, stateOf } from "../../../tasks/form/items.ts
 import { words } from "../../../tasks/form/words.ts";
 import { isDeal } from "../../../tasks/task.ts";
 import { words as listWords } from "../../../tasks/words.ts";
-import { moment } from "../../../time.ts";
+import { moment, period } from "../../../time.ts";
 
 const BuyerDetails = withPortal(() => import("../../../invoices/BuyerDetails.tsx"));
 
@@ -82,9 +83,18 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     ],
   ];
   const deadline: Row = [common.deadline, next.due_ms && <Deadline task={item} />];
+  const { from, to: until } = next.scope ?? {};
+  if (from && until) brief.push([say.period, period(BigInt(Date.parse(from)), BigInt(Date.parse(until)))]);
   const rows = isBrief
     ? [...brief, ...applicationRows(item)]
-    : [...brief, ...dealRows(item), ...applicationRows(item), ...objectionRows(item), deadline];
+    : [
+        ...brief,
+        ...dealRows(item),
+        ...applicationRows(item),
+        ...objectionRows(item),
+        ...capRows(item),
+        deadline,
+      ];
   const sale = settledIn(item);
   return (
     <>
@@ -95,7 +105,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
 }
 
 const settledIn = (item: Item) =>
-  item.next.action.startsWith("settle") ? stateOf(item, "contract") : undefined;
+  /^(settle|send_invoice)/.test(item.next.action) ? stateOf(item, "contract") : undefined;
 
 function sharingRows(item: Item): Row[] {
   const entry = stateOf(item, "catalogue");
@@ -158,6 +168,24 @@ function applicationRows(item: Item): Row[] {
     ],
     [say.basis, Object.entries(sellWords().origins).find(([name]) => name === basis)?.[1]],
     [say.restrictions, text(restrictions)],
+  ];
+}
+
+function capRows(item: Item): Row[] {
+  const year = stateOf(item, "operation_year");
+  if (!year) return [];
+  const say = words().facts;
+  const { currency, settled_minor = "0", refunded_minor = "0", revenue_cap } = year;
+  const caps = item.caps?.map(({ id, fields }) => (
+    <div>
+      <TitleName id={id} /> · {priceCap(fields)}
+    </div>
+  ));
+  return [
+    [securityWords().year, year.year],
+    [say.income, money(BigInt(settled_minor) - BigInt(refunded_minor), currency)],
+    [say.revenueCap, money(revenue_cap?.cap_minor ?? "0", currency)],
+    [say.priceCaps, caps],
   ];
 }
 

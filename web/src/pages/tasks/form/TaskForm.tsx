@@ -79,7 +79,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
           {...batch.draft}
           records={[...before, ...batch.draft.records]}
           entered={[...before.map(() => []), ...batch.draft.entered]}
-          by={by}
+          by={entries[0]?.response.author ?? by}
           onAccepted={() => setDone(true)}
           onward={onward}
         />

@@ -1,0 +1,34 @@
+// The waits that only a portal knows: applications, enquiries, price proposals and receipts.
+import { attestedId, relatedAttestations } from "../ledger/assessments/reports.ts";
+import type { CommonFields, TaskSubject } from "../ledger/deal/next.ts";
+import { ledgerTime } from "../ledger/queries.ts";
+import { askPortal, portals } from "../portal/client.ts";
+import { type Task, tasksIn } from "./task.ts";
+
+type Subject = TaskSubject<CommonFields & { readonly height?: string }>;
+
+/** Those that the organisation must do, and those that it waits for. Their times are moved to the ledger's clock. */
+export async function loadPortalTasks(oid: string, signal: AbortSignal): Promise<Task[]> {
+  const answers = await Promise.all(
+    (await portals()).map((portal) =>
+      askPortal<{ subjects: Subject[]; time_ms: string }>(portal, "/v1/tasks", { signal }),
+    ),
+  );
+  const all = answers.flatMap(({ subjects }) => subjects);
+  if (all.length === 0) return [];
+  const [nowMs, reports] = await Promise.all([
+    ledgerTime(signal),
+    all.some(({ fields }) => fields.height) ? relatedAttestations(`org/${oid}`, signal) : [],
+  ]);
+  const isAnswered = ({ fields: { subject, height } }: Subject) =>
+    reports.some((one) => attestedId(one) === subject && Number(one.last.height) > Number(height));
+  return answers.flatMap(({ subjects, time_ms }) =>
+    tasksIn(
+      subjects.filter((one) => !isAnswered(one)),
+      oid,
+    ).map((task) => {
+      const since_ms = String(Number(task.next.since_ms) + nowMs - Number(time_ms));
+      return { ...task, next: { ...task.next, since_ms } };
+    }),
+  );
+}
