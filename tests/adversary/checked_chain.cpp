@@ -49,6 +49,7 @@ std::vector<SubjectKey> CheckedChain::close_block() {
     steps_.push_back(std::move(step));
   }
   const ExecutedBlock block = execute(bodies);
+  last_outcome_ = block.outcomes.front().error;
   const std::size_t known_breaches = breaches_.size();
   std::vector<SubjectKey> changed = check_entries(block.first, bodies);
   const auto is_rejected = [](const RecordOutcome& outcome) { return outcome.error.code != Code::E_OK; };

@@ -44,6 +44,8 @@ class CheckedChain : public TestChain {
   void run_only(const std::vector<ChainStep>& steps);
 
   [[nodiscard]] const SharedBlocks& shared_blocks() const { return shared_blocks_; }
+  // Of the last block's first record.
+  [[nodiscard]] const Error& last_outcome() const { return last_outcome_; }
   // For properties that no effect shows.
   void report(const std::string& property, const std::string& text);
   // The types of all effects so far, each with whether a deadline caused it.
@@ -63,6 +65,7 @@ class CheckedChain : public TestChain {
   AuditRules audit_;
   std::vector<ChainStep> steps_, open_;
   SharedBlocks shared_blocks_;
+  Error last_outcome_;
   std::set<std::pair<std::uint16_t, bool>> effect_types_;
   std::map<std::string, Breach> breaches_;
 };

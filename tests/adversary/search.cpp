@@ -272,14 +272,20 @@ void replay_in_shared_blocks(World& world) {
 
 }  // namespace
 
-void search(World& world, int moves, std::uint32_t last_rules, Outcomes& outcomes) {
+void play_moves(World& world, int moves, std::uint32_t last_rules, Outcomes& outcomes,
+                const std::function<void()>& observe) {
   if (world.dimensions.limits) moves /= 2;  // each takes longer
   const auto rules = [&] { return int{world.chain.ledger().rules().number()}; };
   const int first = rules(), versions = static_cast<int>(last_rules) - first + 1;
   for (Player player(world, outcomes); player.played() < moves;) {
     if (rules() < first + player.played() * versions / moves) player.try_upgrade();
     player.play_something();
+    observe();
   }
+}
+
+void search(World& world, int moves, std::uint32_t last_rules, Outcomes& outcomes) {
+  play_moves(world, moves, last_rules, outcomes);
   world.chain.check_queries(world.inventory().subjects());
   if (world.chain.ledger().rules().has(Feature::kFairShares) && world.draw.one_in(6))
     flood_deadlines(world, world.pick("listing"));

@@ -66,6 +66,11 @@ void World::switch_currency() {
   if (dimensions.currencies) currency_ = kCurrencies[draw.below(std::ssize(kCurrencies))];
 }
 
+void World::turn_honest() {
+  dimensions.limits = false;
+  objects_.erase("mandate");
+}
+
 const Inventory& World::inventory() {
   inventory_.update(chain.ledger());
   return inventory_;
@@ -150,7 +155,8 @@ Error World::submit(Attempt attempt, Focus& focus) {
       step.joins_next = is_block_open_;
       note_changes(chain.apply(step), focus);
       // A deadline that the block processes first can still invalidate the record.
-      return {is_block_open_ || chain.steps().size() > before ? Code::E_OK : Code::E_LATE, {}, {}};
+      if (!is_block_open_ && chain.steps().size() == before) return chain.last_outcome();
+      return {Code::E_OK, {}, {}};
     }
     attempt.signers.insert(attempt.signers.end(), missing.begin(), missing.end());
   }

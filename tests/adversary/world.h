@@ -59,6 +59,9 @@ class World {
   // Returns the name of a new key, which signs once the ledger has registered it.
   [[nodiscard]] std::string new_key(const std::string& owner, const std::string& holder);
 
+  // Records are no longer pushed to limits, or signed by agents.
+  void turn_honest();
+
   [[nodiscard]] const Ids& coalition() const { return coalition_; }
   [[nodiscard]] bool colludes(const std::string& oid) const;
   // In the order of their last change.
@@ -72,7 +75,7 @@ class World {
   [[nodiscard]] const std::set<Extreme>& stretched() const { return stretched_; }
   [[nodiscard]] int repeated() const { return repeated_; }
 
-  const Dimensions dimensions;
+  Dimensions dimensions;
   Draw draw;
   CheckedChain chain;
   int outdated_drafts = 0, floods = 0;  // see ambush.h

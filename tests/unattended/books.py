@@ -25,6 +25,7 @@ class Books:
         self.received: set[str] = set()
         self.calls: Counter[tuple[str, int]] = Counter()  # successful ones, by contract and milestone
         self.tasks: set[tuple[str, str]] = set()  # the mailbox and link of each notice that is due
+        self.late: set[tuple[str, str]] = set()  # the mailboxes of both parties to a late task, and its subject
         self.announced: set[tuple[str, str]] = set()
         self.notices: Counter[tuple[str, str, str]] = Counter()
         self.secrets: set[str] = set()
@@ -43,11 +44,14 @@ class Books:
         for text, link in re.findall(r"^To do: (.*?)/#/(\S+)", mail.text, re.M | re.S):
             self.announced.add((mail.recipients[0], link))
             self.notices[mail.recipients[0], link, text] += REPEAT not in mail.subject
+        for subject in re.findall(r"^(?:Late|Another party is late): .*?/#/\S*?(\w\w-\w{26})", mail.text, re.M | re.S):
+            self.announced.add((mail.recipients[0], subject))
 
     def unannounced(self) -> set[tuple[str, str]]:
-        return self.tasks - self.announced
+        return (self.tasks | self.late) - self.announced
 
     def check_notices(self) -> None:
+        self.expect("some tasks became late", bool(self.late), True)
         self.expect("tasks without a notice", self.unannounced(), set())
         self.expect("unmarked repeats", [notice for notice, count in self.notices.copy().items() if count > 1], [])
 

@@ -17,6 +17,7 @@ from parties import Party
 from services import Feed, Gateway, HostingConnector, Portal, SellersConnector
 
 NOTICE_PERIOD = timedelta(days=8)
+CONNECTORS_ACTIONS = {"deliver", "finish", "start_metering", "final_count"}  # they can end before the portal sees them
 
 
 def yuan(minor: int) -> str:
@@ -221,18 +222,31 @@ class Market:
         mailboxes = {party.oid: party.mailbox for party in self.recipients}
         for subject in self.chain.subjects("/v1/tasks?limit=1000"):
             for task in subject["tasks"]:
-                if task.get("optional") and "due" not in task:
+                if task.get("upcoming") or task.get("optional") and "due" not in task:
                     continue
                 link = f"tasks/{subject['id']}/{task['action']}/{task.get('milestone', '')}".rstrip("/")
                 link = f"inbox/{subject['id']}" if subject["id"].startswith("ap-") else link
                 self.books.tasks |= {(mailboxes[actor], link) for actor in task["actors"] if actor in mailboxes}
 
+    def read_late_mail(self) -> None:
+        """Both parties must hear of each task that has become late since the last round."""
+        mailboxes = {party.oid: party.mailbox for party in self.recipients}
+        for subject in self.chain.subjects("/v1/tasks?limit=1000"):
+            for task in subject["tasks"]:
+                if task.get("late") and task["action"] not in CONNECTORS_ACTIONS:
+                    parties = mailboxes.keys() & {*task["actors"], *task["waiting"]}
+                    self.books.late |= {(mailboxes[oid], subject["id"]) for oid in parties}
+        self.await_mail()
+
     def read_mail(self) -> None:
+        self.note_tasks()
+        self.await_mail()
+
+    def await_mail(self) -> None:
         def has_arrived() -> bool:
             clock.advance(seconds=2)  # shortens the pause between two mails to one address
             return not self.books.unannounced()
 
-        self.note_tasks()
         wait_until("every task is announced", has_arrived)
 
     def work(self) -> None:

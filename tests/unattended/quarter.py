@@ -33,6 +33,7 @@ def play(market: Market, calendar: dict[str, Event]) -> None:
         market.chain.pass_time(morning)
         if folders:
             folders.catch_up()
+        market.read_late_mail()
         event(market)
         market.await_health()
     if folders:
