@@ -14,10 +14,6 @@
 namespace circula::cli::portal {
 namespace {
 
-bool is_first_announcement(Sql& sql, const std::string& event) {
-  return sql.run("INSERT OR IGNORE INTO announced VALUES (?)", event) != 0;
-}
-
 void notify_all(Sql& sql, const Notice& notice) {
   for (const std::string& party :
        sql.texts("SELECT party FROM recipients WHERE party NOT GLOB ?", kPersonRecipients))

@@ -31,6 +31,10 @@ struct Notice {
 [[nodiscard]] Notice own_freeze_notice(const std::string& order, bool is_lifted);
 [[nodiscard]] Notice decision_notice(bool is_approved, bool is_on_site = false);
 
+// Records that an event was announced. False if it already was.
+[[nodiscard]] inline bool is_first_announcement(Sql& sql, const std::string& event) {
+  return sql.run("INSERT OR IGNORE INTO announced VALUES (?)", event) != 0;
+}
 // To all of the party's channels, or only to `channel`.
 void notify(Sql& sql, const std::string& party, const Notice& notice, std::int64_t channel = 0);
 // Mails one of the site's users, whose recipient is `prefix` and the address.

@@ -1,5 +1,6 @@
 #include "services/portal/own_tasks.h"
 
+#include <fmt/format.h>
 #include <boost/algorithm/string/split.hpp>
 #include <boost/json.hpp>
 
@@ -8,7 +9,7 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/members/identity.h"
 #include "node/api/waits.h"
-#include "services/portal/notices.h"
+#include "services/portal/task_notices.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -35,15 +36,15 @@ void add_applications(Sql& sql, const std::string& oid, OwnTasks& found) {
          {{"name", text_in(row, "name")}}});
 }
 
-void add_receipts(Sql& sql, const Call& call, OwnTasks& found) {
+void add_receipts(Sql& sql, const Site& site, const std::string& oid, OwnTasks& found) {
   for (auto row = sql.query(
            "SELECT record, oid, created_ms FROM lost_records WHERE answer = '' AND ? IN (oid, ?) LIMIT 1000",
-           call.caller.oid, call.site.oid);
+           oid, site.oid);
        row.executeStep();)
     found.push_back({"lost_record",
                      text_in(row, "record"),
                      {.action = "answer_receipt",
-                      .actors = {call.site.oid},
+                      .actors = {site.oid},
                       .since_s = number_in(row, "created_ms") / 1000,
                       .waiting = {text_in(row, "oid")}},
                      {{"by", text_in(row, "oid")}}});
@@ -51,7 +52,7 @@ void add_receipts(Sql& sql, const Call& call, OwnTasks& found) {
 
 // An enquiry waits until its first reply, and an offer until it is accepted or replaced. Only the assessor can read all its
 // reports, so a request for one has the `height` from which a report answers it.
-void add_threads(Sql& sql, const Call& call, bool is_assessor, OwnTasks& found) {
+void add_threads(Sql& sql, const Site& site, const std::string& oid, bool is_assessor, OwnTasks& found) {
   for (auto row = sql.query(
            "SELECT listed.thread, sender, time_ms, offer_minor, parties, height, seq = (SELECT count(*) FROM "
            "messages own "
@@ -62,7 +63,7 @@ void add_threads(Sql& sql, const Call& call, bool is_assessor, OwnTasks& found) 
            "NULL)) "
            "JOIN audiences USING (thread, seq) LEFT JOIN requested_heights USING (thread) WHERE text NOT "
            "NULL",
-           call.caller.oid);
+           oid);
        row.executeStep();) {
     const std::string id = text_in(row, "thread"), sender = text_in(row, "sender");
     const std::string object = id.substr(0, id.find('.'));
@@ -70,12 +71,12 @@ void add_threads(Sql& sql, const Call& call, bool is_assessor, OwnTasks& found) 
         "thread", id, {.since_s = number_in(row, "time_ms") / 1000, .waiting = {sender}}, {{"by", sender}}};
     boost::split(one.task.actors, text_in(row, "parties"), [](char c) { return c == ','; });
     std::erase(one.task.actors, sender);
-    if (one.task.actors.size() > 1) std::erase(one.task.actors, call.site.oid);
+    if (one.task.actors.size() > 1) std::erase(one.task.actors, site.oid);
     if (object.starts_with("as-") || object.starts_with("pd-")) {
-      if (!is_assessor || !id.ends_with(call.caller.oid)) continue;
-      one.task = {.action = "assess", .actors = {call.caller.oid}, .since_s = one.task.since_s};
+      if (!is_assessor || !id.ends_with(oid)) continue;
+      one.task = {.action = "assess", .actors = {oid}, .since_s = one.task.since_s};
       one.fields = {{"subject", object},
-                    {"height", std::to_string(sender == call.caller.oid ? 0 : number_in(row, "height"))}};
+                    {"height", std::to_string(sender == oid ? 0 : number_in(row, "height"))}};
     } else if (!row.isColumnNull("offer_minor")) {
       one.task.action = "answer_price";
       one.fields["amount_minor"] = text_in(row, "offer_minor");
@@ -151,8 +152,9 @@ Answer ask_for_action(const Call& call) {
 }
 
 // False once the purchase order has ended or has its contract.
-Result<bool> add_order_facts(const Call& call, OwnTask& offer) {
-  const auto order = call.read<ledger::proto::OrderState>("order/" + offer.id);
+Result<bool> add_order_facts(Site& site, OwnTask& offer) {
+  const auto answer = site.nodes.get_or_recent("/v1/subjects/order/" + offer.id);
+  const auto order = answer ? decode_subject<ledger::proto::OrderState>(*answer) : answer.error();
   if (!order) return order.error().code == Code::E_NOT_PARTY ? Result<bool>(false) : order.error();
   if (offer.task.waiting.front() != order->buyer()) offer.task.actors = {order->buyer()};
   offer.fields["currency"] = order->currency();
@@ -161,21 +163,29 @@ Result<bool> add_order_facts(const Call& call, OwnTask& offer) {
   return order->status() <= ledger::proto::ORDER_STATUS_ACCEPTED;
 }
 
-Answer list_own_tasks(const Call& call) {
-  CIRCULA_TRY(const auto member, call.read<ledger::proto::OrgState>("org/" + call.caller.oid));
-  OwnTasks found;
-  CIRCULA_TRY(call.site.store.read([&](Sql& sql) -> Result<void> {
-    add_applications(sql, call.caller.oid, found);
-    add_receipts(sql, call, found);
-    add_asked(sql, call.caller.oid, found);
-    add_threads(sql, call, ledger::has_kind(member, ledger::proto::ORG_KIND_ASSESSOR), found);
+Result<OwnTasks> own_tasks_of(Site& site, const std::string& oid, bool is_assessor) {
+  OwnTasks found, open;
+  CIRCULA_TRY(site.store.read([&](Sql& sql) -> Result<void> {
+    add_applications(sql, oid, found);
+    add_receipts(sql, site, oid, found);
+    add_asked(sql, oid, found);
+    add_threads(sql, site, oid, is_assessor, found);
     return {};
   }));
-  boost::json::array subjects;
   for (OwnTask& one : found) {
     CIRCULA_TRY(const bool is_open,
-                one.task.action == "answer_price" ? add_order_facts(call, one) : Result<bool>(true));
-    if (!is_open) continue;
+                one.task.action == "answer_price" ? add_order_facts(site, one) : Result<bool>(true));
+    if (is_open) open.push_back(std::move(one));
+  }
+  return open;
+}
+
+Answer list_own_tasks(const Call& call) {
+  CIRCULA_TRY(const auto member, call.read<ledger::proto::OrgState>("org/" + call.caller.oid));
+  CIRCULA_TRY(const auto found, own_tasks_of(call.site, call.caller.oid,
+                                             ledger::has_kind(member, ledger::proto::ORG_KIND_ASSESSOR)));
+  boost::json::array subjects;
+  for (const OwnTask& one : found) {
     const auto task = node::api::task_view(one.task, one.fields, static_cast<std::uint64_t>(now_ms()));
     subjects.push_back(boost::json::object{{"subject", one.kind + "/" + one.id},
                                            {"kind", one.kind},
@@ -189,6 +199,27 @@ Answer list_own_tasks(const Call& call) {
 }
 
 }  // namespace
+
+// Omits requests for assessments, because the portal cannot read the reports that answer them.
+Result<void> announce_late_tasks(Site& site, const std::string& oid) {
+  CIRCULA_TRY(const auto found, own_tasks_of(site, oid, false));
+  for (const OwnTask& one : found) {
+    const ledger::Task& task = one.task;
+    const bool is_actor = std::ranges::count(task.actors, oid) != 0;
+    if (!is_actor && std::ranges::count(task.waiting, oid) == 0) continue;
+    const auto view = node::api::task_view(task, one.fields, static_cast<std::uint64_t>(now_ms()));
+    if (!api::Task(view).late()) continue;
+    const auto text = [&] {
+      return late_text(word(output_language(), "task_actions", task.action), task.action, is_actor);
+    };
+    CIRCULA_TRY(site.store.write([&](Sql& sql) -> Result<void> {
+      if (is_first_announcement(sql, fmt::format("late/{}/{}/{}/{}", oid, task.action, one.id, task.since_s)))
+        notify(sql, oid, {text, "#/tasks"});
+      return {};
+    }));
+  }
+  return {};
+}
 
 std::vector<PortalRoute> own_task_routes() {
   return {{node::Method::get, "/v1/tasks", Need::kMember, &list_own_tasks},

@@ -5,6 +5,9 @@
 
 namespace circula::cli::portal {
 
+// Tells the organisation, once, of each late task that it must do or waits for.
+[[nodiscard]] Result<void> announce_late_tasks(Site& site, const std::string& oid);
+
 [[nodiscard]] std::vector<PortalRoute> own_task_routes();
 
 }  // namespace circula::cli::portal

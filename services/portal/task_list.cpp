@@ -11,6 +11,7 @@
 #include "crypto/hash.h"
 #include "ledger/values/organisation_code.h"
 #include "node/api/waits.h"
+#include "services/portal/own_tasks.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -123,6 +124,7 @@ Result<std::optional<std::uint64_t>> TaskList::read_page(std::optional<std::uint
   const std::uint64_t recipient = cursor.value_or(0);
   if (of_ == Of::kReminders) {
     if (recipient >= recipients_.size()) return std::optional<std::uint64_t>();
+    CIRCULA_TRY(announce_late_tasks(site_, recipients_[recipient]));
     prefix = fmt::format("{}{}:", kReminderPrefix, recipients_[recipient]);
     target = "/v1/tasks?limit=1&for=" + recipients_[recipient];
   }

@@ -3,6 +3,7 @@
 // The list has the most recently changed subjects first. Reading its head finds the tasks that records cause, and a slower
 // sweep through all of it finds those that time causes, the reminders, and the tasks that have gone. Neither depends on
 // the number of members. The node lists reminders only for one organisation, so their sweep asks for each recipient.
+// That sweep also announces the portal's own late tasks.
 //
 // Invariants
 //  1. a task's row and its notice are written in one transaction, so a crash neither loses nor repeats one;

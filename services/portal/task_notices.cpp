@@ -70,12 +70,7 @@ std::string task_text(const boost::json::object& label, api::Task task, bool is_
 }
 
 Notice late_notice(const boost::json::object& label, api::Task task, bool is_actor) {
-  return {[=] {
-            const std::string step = step_text(label, task.action());
-            return (is_actor ? tr("Late: {}", step) : tr("Another party is late: {}", step)) + "\n" +
-                   tr("Until it is done, {}.",
-                      word(output_language(), "task_outcomes", node::api::wait_of(task.action()).meanwhile));
-          },
+  return {[=] { return late_text(step_text(label, task.action()), task.action(), is_actor); },
           is_actor ? task_link(text_at(label, "id"), task) : object_link(label)};
 }
 
@@ -195,6 +190,12 @@ std::int64_t next_reminder_ms(std::int64_t due_ms, std::int64_t now_ms) {
 std::string task_name(api::Task task) {
   return fmt::format("{}/{}/{}/{}/{}", task.action(), task.milestone(), task.occasion(),
                      boost::json::serialize(task.scope().json()), task.due_ms());
+}
+
+std::string late_text(const std::string& step, std::string_view action, bool is_actor) {
+  return (is_actor ? tr("Late: {}", step) : tr("Another party is late: {}", step)) + "\n" +
+         tr("Until it is done, {}.",
+            word(output_language(), "task_outcomes", node::api::wait_of(action).meanwhile));
 }
 
 boost::json::object subject_label(const boost::json::object& view) {

@@ -14,6 +14,9 @@ namespace circula::cli::portal {
 // A task with another deadline is a new one.
 [[nodiscard]] std::string task_name(api::Task task);
 
+// `step` describes the action in the output language.
+[[nodiscard]] std::string late_text(const std::string& step, std::string_view action, bool is_actor);
+
 struct AnnouncedSubject {
   boost::json::object label = {};  // see subject_label()
   boost::json::array tasks = {};

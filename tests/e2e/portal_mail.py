@@ -330,6 +330,18 @@ class Patience(MailTest):
         self.seller.submit("provider", f"order reject {order}")
         self.assertEqual(waits(self.buyer), set())
 
+    def test_both_parties_hear_of_an_unanswered_enquiry_once(self) -> None:
+        self.portal.start()
+        mailboxes = list(map(self.subscribe, (self.provider, self.buyer, self.rival)))
+        self.enquire()
+        for hours, expected in (47, [0, 0, 0]), (2, [1, 1, 0]), (0, [1, 1, 0]):
+            self.portal.sql(f"UPDATE messages SET time_ms = time_ms - {hours * 3_600_000}")
+            self.seller.advance("--by", "1h")
+            await_value(lambda: [box.count("ate: ") for box in mailboxes], expected)
+            self.portal.await_idle()
+            self.assertEqual([box.count("ate: ") for box in mailboxes], expected)
+        self.assertEqual([box.count("Another party is late") for box in mailboxes], [0, 1, 0])
+
 
 class Asking(MailTest):
     def actions(self, member: Caller) -> list[str]:
