@@ -5,7 +5,7 @@ import { Problem } from "../components/Problem.tsx";
 import { fileDigest } from "../file_digest.ts";
 import { readText } from "../identity/input.ts";
 import { useAttempt } from "../identity/use_attempt.ts";
-import { AskButton } from "../portal/AskButton.tsx";
+import { AskButton } from "./AskButton.tsx";
 import { AudienceChoice } from "./AudienceChoice.tsx";
 import { DocumentLink } from "./DocumentLink.tsx";
 import { fault } from "./fault.ts";

@@ -2,8 +2,8 @@ import { useState } from "preact/hooks";
 import { Button } from "../components/Button.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { useAttempt } from "../identity/use_attempt.ts";
-import { askPortal, type Portal } from "./client.ts";
-import { words } from "./words.ts";
+import { askPortal, type Portal } from "../portal/client.ts";
+import { words } from "../portal/words.ts";
 
 interface Props {
   readonly portal: Portal;
