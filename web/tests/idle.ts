@@ -181,7 +181,7 @@ function limitPolls(timeoutMs: number): void {
   ): Promise<Awaited<Value>> {
     const deadline = performance.now() + timeout;
     const timer = new IdleTimer();
-    for (let isIdle = false; ; ) {
+    for (let isIdle = false; ;) {
       try {
         return await attempt();
       } catch (fault) {

@@ -17,7 +17,7 @@ export async function reviewForm(page: Page): Promise<void> {
   const review = page.getByRole("button", { name: /^(Review|核对)$/ });
   const step = () => page.locator(".application .stepper .done").count();
   const errors = () => page.locator(".application [aria-invalid=true]").count();
-  for (await next.or(review).waitFor(); await next.isVisible(); ) {
+  for (await next.or(review).waitFor(); await next.isVisible();) {
     const before = await step();
     await next.click();
     await vi.waitUntil(async () => (await step()) !== before || (await errors()) > 0, { timeout: waitMs });

@@ -48,7 +48,7 @@ export async function collectSummarySubjects<Found extends { fields: JsonObject 
       if (isOrganisationCode(owner)) state(`org/${owner}`);
     }
     if (wanted.size === requested) return found;
-    for (const waiting = [...wanted].slice(requested); waiting.length > 0; ) {
+    for (const waiting = [...wanted].slice(requested); waiting.length > 0;) {
       const batch = waiting
         .splice(0, parallelLookups)
         .map((subject) => ({ subject, result: lookUp(subject).catch(() => undefined) }));

@@ -9,7 +9,7 @@ interface Token {
 }
 
 function* tokensOf(text: string): Generator<Token> {
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const character = text.charAt(at);
     if (" \t\r\n".includes(character)) {
       ++at;

@@ -41,7 +41,7 @@ function* csvRows(text: string, separator: string, trustsQuotes: boolean): Gener
   const quotedEnd = new RegExp(`""|"${padding}[${separator}\\n]`, "g");
   const plainEnd = new RegExp(`[${separator}\\n]`, "g");
   let cells: Cell[] = [];
-  for (let at = 0, row = 1; at < text.length; ) {
+  for (let at = 0, row = 1; at < text.length;) {
     openingQuote.lastIndex = at;
     const isQuoted = openingQuote.test(text);
     const [from, end] = isQuoted ? [openingQuote.lastIndex, quotedEnd] : [at, plainEnd];

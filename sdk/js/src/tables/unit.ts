@@ -77,7 +77,7 @@ class UnitParser {
 export function parseUnit(text: string): Unit | undefined {
   const key = wordKey(normalized(text).replaceAll("/", "PER")).replaceAll(/[,()[\]]/g, "");
   const parser = new UnitParser();
-  for (let at = 0; at < key.length; ) {
+  for (let at = 0; at < key.length;) {
     // The longest word wins.
     let size = Math.min(key.length - at, wordLengthMax);
     while (size > 0 && !parser.add(key.slice(at, at + size))) --size;

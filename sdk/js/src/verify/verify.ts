@@ -40,7 +40,8 @@ export function verify(file: Uint8Array | string, policy: string, options: Verif
   }
   const { kind } = given;
   const text = contentOf(file);
-  if (text === undefined) return { kind, ...refused("it is not UTF-8", "damaged", advices.damaged) };
+  if (text === undefined)
+    return { kind, ...refused("it is not UTF-8", "damaged", advices.damaged) } as Verification;
   if (kind === "bundle" && text.includes("\n}\n{"))
     return { kind, ...refused("it is more than one", "other", isDetails) };
   if (kind === "evidence") return { kind, ...evidenceIn(text, options) };

@@ -130,7 +130,7 @@ describe("the README's code", () => {
       stdio: ["ignore", "pipe", "inherit"],
     });
     onTestFinished(() => void follower.kill());
-    const { value: line } = await createInterface(follower.stdout)[Symbol.asyncIterator]().next();
+    const { value: line = "" } = await createInterface(follower.stdout)[Symbol.asyncIterator]().next();
     expect(line).toMatch(/^\d+ SETTLE [0-9a-f]{64}$/);
     const [index] = line.split(" ");
     await expect.poll(() => read("cursor.txt"), { timeout: 120_000 }).toBe(index);

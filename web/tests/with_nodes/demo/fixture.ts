@@ -79,7 +79,7 @@ export function watchLoading(page: Page): () => Promise<void> {
   page.on("request", (request) => request.resourceType() === "fetch" && pending.add(request));
   page.on("response", (response) => end(response.request())).on("requestfailed", end);
   return async () => {
-    for (let seen = -1; seen !== events || pending.size > 0; ) {
+    for (let seen = -1; seen !== events || pending.size > 0;) {
       seen = events;
       await page.locator(".loading").first().waitFor({ state: "detached" });
       await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done, 100))));

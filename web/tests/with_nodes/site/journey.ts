@@ -102,7 +102,7 @@ export default function tests(scheme: string, locale: string): void {
     const places = () => placesWith([Buffer.from(customer.oid)]).join("\n");
     // Chromium limits how often it writes local storage to disk. A poll would give up on the idle browser.
     const profile = /^profiles\/phone\/.*Local Storage/m;
-    for (const end = Date.now() + 110_000; Date.now() < end && !profile.test(places()); )
+    for (const end = Date.now() + 110_000; Date.now() < end && !profile.test(places());)
       await setTimeout(5000);
     const found = places();
     for (const place of [profile, /^requests/, /^portal\//m, /^homes\/host\//m, /^log\//m])

@@ -20,7 +20,7 @@ function startOldBrowser() {
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
   async function run(script: string): Promise<unknown> {
     child.stdin.write(`${JSON.stringify(script)}\n`);
-    const { result, errors } = JSON.parse((await lines.next()).value);
+    const { result, errors } = JSON.parse((await lines.next()).value ?? "");
     expect(errors).toEqual([]);
     return result;
   }
