@@ -24,7 +24,7 @@ using ByteView = std::span<const std::uint8_t>;
 [[nodiscard]] inline std::uint64_t first_u64be(const std::uint8_t* bytes) {
   std::uint64_t value = 0;
   std::memcpy(&value, bytes, sizeof value);
-  return std::endian::native == std::endian::little ? __builtin_bswap64(value) : value;
+  return std::endian::native == std::endian::little ? std::byteswap(value) : value;
 }
 
 // A byte array of N bytes with a meaning: tags keep a digest from being passed for a key.

@@ -48,11 +48,7 @@ std::string names_text(Names& names, const std::vector<std::string>& oids) {
 }
 
 void add_once(std::vector<std::string>& list, const std::string& oid) {
-  if (!contains(list, oid)) list.push_back(oid);
-}
-
-bool contains(const std::vector<std::string>& list, const std::string& oid) {
-  return std::ranges::find(list, oid) != list.end();
+  if (!std::ranges::contains(list, oid)) list.push_back(oid);
 }
 
 Result<Council> Council::now(Names& names) {
@@ -134,11 +130,11 @@ Missing missing(Names& names, const Council& council, const Demand& demand,
                 const std::vector<std::string>& agreed) {
   Missing missing;
   std::ranges::copy_if(demand.owners, std::back_inserter(missing.owners),
-                       [&](const std::string& oid) { return !contains(agreed, oid); });
+                       [&](const std::string& oid) { return !std::ranges::contains(agreed, oid); });
   std::uint32_t voters = 0;
   for (const Council::Voter& voter : council.voters) {
     if (!may_help(voter, demand)) continue;
-    if (contains(agreed, voter.oid)) {
+    if (std::ranges::contains(agreed, voter.oid)) {
       ++voters;
     } else {
       add_once(missing.of, voter.oid);
@@ -183,7 +179,7 @@ std::vector<std::string> enough_signers(Names& names, const Council& council, co
   for (const std::string& owner : demand.owners) add_once(agreed, owner);
   for (const bool is_last : {false, true}) {
     for (const Council::Voter& voter : council.voters) {
-      if (contains(last, voter.oid) != is_last || !may_help(voter, demand)) continue;
+      if (std::ranges::contains(last, voter.oid) != is_last || !may_help(voter, demand)) continue;
       if (missing(names, council, demand, agreed).voters == 0) break;
       add_once(agreed, voter.oid);
     }
@@ -197,12 +193,12 @@ UserMessage earliest_text(Names& names, const Council& council, const Demand& de
                           const std::vector<std::string>& agreed, std::uint64_t window_ends_ms) {
   std::vector<std::string> may_object;
   for (const std::string& regulator : council.vetoers) {
-    if (!contains(agreed, regulator)) may_object.push_back(regulator);
+    if (!std::ranges::contains(agreed, regulator)) may_object.push_back(regulator);
   }
   const bool is_attested = demand.is_attested && may_object.size() < council.vetoers.size();
   if (!demand.may_be_vetoed || is_attested || may_object.empty() || window_ends_ms <= council.time_ms)
     return missing(names, council, demand, agreed).empty() ? "at once" : "as soon as they agree";
-  if (contains(may_object, demand.recused))
+  if (std::ranges::contains(may_object, demand.recused))
     return UserMessage(
         "{} at the earliest, when the veto window ends; {} cannot veto a proposal about itself",
         ledger::format_time_ms(window_ends_ms), names.display(demand.recused));

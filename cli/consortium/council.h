@@ -75,6 +75,5 @@ struct Missing {
 [[nodiscard]] std::string names_text(Names& names, const std::vector<std::string>& oids);
 // Once, in the order in which they came.
 void add_once(std::vector<std::string>& list, const std::string& oid);
-[[nodiscard]] bool contains(const std::vector<std::string>& list, const std::string& oid);
 
 }  // namespace circula::cli

@@ -210,10 +210,10 @@ Result<int> show_decision(const Session& session, const Arguments& arguments) {
   if (decision.is_open()) {
     const std::string id = decision.id.substr(0, 8);
     const std::string& own = session.home.settings.oid;
-    if (!contains(decision.agreed, own))
+    if (!std::ranges::contains(decision.agreed, own))
       text += tr("  To agree: {}\n", session.shell.next_command({"decide", "agree", id}));
     if (decision.demand.may_be_vetoed && decision.demand.recused != own &&
-        contains(session.council.vetoers, own))
+        std::ranges::contains(session.council.vetoers, own))
       text += tr("  To veto: {}\n", session.shell.next_command({"decide", "veto", id, "--reason", "…"}));
   }
   session.shell.answer("decision", decision_json(decision, session.council, session.names), text);

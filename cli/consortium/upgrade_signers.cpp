@@ -61,7 +61,7 @@ Result<UpgradeSigners> UpgradeSigners::find(Names& names, const Home& home) {
   CIRCULA_TRY(add_officer_files(home, signers));
   const Cluster cluster = cluster_around(home).value_or(Cluster());
   for (const ClusterMember& member : cluster.members) {
-    if (!contains(eligible, member.oid)) continue;
+    if (!std::ranges::contains(eligible, member.oid)) continue;
     CIRCULA_TRY(const auto other, open_home(cluster.home(member.name), ""));
     CIRCULA_TRY(add_officer_files(other, signers));
   }
@@ -86,7 +86,7 @@ Result<UpgradeSigners::Officers> UpgradeSigners::choose(Names& names, const Sign
     return error(Code::E_QUORUM, "too few voters can approve the upgrade; reinstate their operators first");
   Officers chosen;
   for (const std::string& oid : enough) {
-    if (contains(approved, oid)) continue;
+    if (std::ranges::contains(approved, oid)) continue;
     const auto key = preferred_officer(*this, oid);
     if (!key)
       return error(

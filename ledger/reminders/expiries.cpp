@@ -89,7 +89,7 @@ void remind_of_key(Execution& execution, const proto::KeyState& key, TaskList& l
 // The holder of a file loses no service when its licence ends.
 template <class State>
 void remind_of_licence(Execution& execution, const State& licence, TaskList& list) {
-  if (std::ranges::count(licence.terms().modes(), proto::DELIVERY_MODE_API) == 0) return;
+  if (!std::ranges::contains(licence.terms().modes(), proto::DELIVERY_MODE_API)) return;
   if constexpr (std::is_same_v<State, proto::GrantState>) {
     if (licence.ended_at_s() != 0) return;
   } else if (licence.status() != proto::LICENCE_STATUS_ACTIVE) {

@@ -57,7 +57,7 @@ class ReminderView final : public views::View {
     constexpr SubjectKind kKinds[] = {kAccount,  kAgreement, kApproval, kAsset, kGrant,  kKey,
                                       kLicence,  kListing,   kMandate,  kOrg,   kPayout, kProduct,
                                       kRegOrder, kRight,     kShare,    kTerms};
-    return std::ranges::count(kKinds, kind) != 0;
+    return std::ranges::contains(kKinds, kind);
   }
   [[nodiscard]] Result<void> note(const views::Change& change, ledger::WriteBehind& rows) override {
     note_end(change, rows);
@@ -112,7 +112,7 @@ class ReminderView final : public views::View {
   template <class Licence>
   static void note_licence(const views::Change& change, ledger::WriteBehind& rows) {
     const auto& licence = change.fields<Licence>();
-    if (std::ranges::count(licence.terms().modes(), ledger::proto::DELIVERY_MODE_API) != 0)
+    if (std::ranges::contains(licence.terms().modes(), ledger::proto::DELIVERY_MODE_API))
       put({licence.licensee()}, licence.terms().to_s(), change.key, rows);
   }
 

@@ -1,9 +1,9 @@
-# Cross-compiles for arm64, against the packages that scripts/packaging/sysroot has unpacked.
+# Cross-compiles for arm64, with the compiler and the packages that scripts/packaging/sysroot has unpacked.
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
-set(CMAKE_C_COMPILER aarch64-linux-gnu-gcc)
-set(CMAKE_CXX_COMPILER aarch64-linux-gnu-g++)
 get_filename_component(CMAKE_SYSROOT ${CMAKE_CURRENT_LIST_DIR}/../../build/sysroot/root ABSOLUTE)
+set(CMAKE_C_COMPILER ${CMAKE_SYSROOT}/../gcc/bin/aarch64-conda-linux-gnu-gcc)
+set(CMAKE_CXX_COMPILER ${CMAKE_SYSROOT}/../gcc/bin/aarch64-conda-linux-gnu-g++)
 set(CMAKE_CROSSCOMPILING_EMULATOR qemu-aarch64 -L ${CMAKE_SYSROOT})
 
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)

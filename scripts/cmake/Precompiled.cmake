@@ -12,10 +12,6 @@ file(GLOB_RECURSE circula_messages CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR
 list(TRANSFORM circula_messages REPLACE "(.+)\\.proto" "<\\1.pb.h>")
 list(APPEND circula_headers ${circula_messages})
 
-# GCC 12's false alarms about std::string, which it keeps to itself only while it reads the header as text.
-set(circula_precompiled_options
-    $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-restrict;-Wno-stringop-overflow;-Wno-stringop-overread>)
-
 # What Boost.JSON is linked with defines macros that its headers ask for, so that they must be the same everywhere.
 set(circula_boost_definitions
     $<TARGET_PROPERTY:Boost::json,INTERFACE_COMPILE_DEFINITIONS>
@@ -34,8 +30,8 @@ function(circula_headers_hash name)
   endif()
   set(sum CMakeFiles/${name}.dir/cmake_pch.hxx${CMAKE_PCH_EXTENSION}.sum)
   add_custom_command(OUTPUT ${sum} DEPFILE ${name}.d DEPENDS ${CMAKE_BINARY_DIR}/${name}.h circula_ledger_proto_sources
-                     COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -I ${root} -I proto -E -dD -MD -MF ${name}.d -MT ${sum}
-                             ${sysroot} -x c++ ${name}.h -o ${name}.ii
+                     COMMAND ${CMAKE_CXX_COMPILER} -std=c++${CMAKE_CXX_STANDARD} -I ${root} -I proto -E -dD -MD -MF ${name}.d -MT ${sum}
+                             ${sysroot} ${circula_standard_library} -x c++ ${name}.h -o ${name}.ii
                      COMMAND ${CMAKE_COMMAND} -E sha256sum ${name}.ii > ${sum}
                      COMMENT "Hashing ${name}" VERBATIM)
   target_sources(${name} PRIVATE ${CMAKE_BINARY_DIR}/${sum})
@@ -54,7 +50,7 @@ function(circula_headers name code)
   add_library(${name} OBJECT ${CMAKE_BINARY_DIR}/${name}.cpp)
   # Never from the cache, where another clone's copy would refer to that clone's headers.
   set_target_properties(${name} PROPERTIES POSITION_INDEPENDENT_CODE OFF CXX_COMPILER_LAUNCHER "")
-  target_compile_options(${name} PRIVATE ${code} ${circula_precompiled_options})
+  target_compile_options(${name} PRIVATE ${code})
   target_compile_definitions(${name} PRIVATE ${circula_boost_definitions})
   target_link_libraries(${name} PRIVATE circula_flags circula_ledger_proto)
   target_precompile_headers(${name} PRIVATE ${ARGN})
@@ -78,7 +74,6 @@ function(circula_precompile target)
   endif()
   if(CIRCULA_PRECOMPILED)
     target_precompile_headers(${target} REUSE_FROM ${headers})
-    target_compile_options(${target} PRIVATE ${circula_precompiled_options})
     target_compile_definitions(${target} PRIVATE ${circula_boost_definitions})
   endif()
 endfunction()

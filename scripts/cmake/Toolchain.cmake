@@ -1,3 +1,15 @@
+# Every build uses GCC 16's standard library, also with Clang, which would find Debian's older one.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+  cmake_path(GET libgcc PARENT_PATH gcc_directory)
+  cmake_path(NORMAL_PATH gcc_directory)
+  set(circula_standard_library --gcc-install-dir=${gcc_directory})
+  add_compile_options($<$<COMPILE_LANGUAGE:CXX>:${circula_standard_library}>)
+  add_link_options(${circula_standard_library})
+elseif(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
+  message(FATAL_ERROR "Circula requires GCC 16, but ${CMAKE_CXX_COMPILER} is version ${CMAKE_CXX_COMPILER_VERSION}")
+endif()
+
 # Compiler cache and linker are used when they are there and never required. The cache takes precompiled
 # headers only with this sloppiness, and serves every clone of the same tree. It reads what a file includes from
 # the compiler's own list, in place of running the preprocessor first (a sixth of the time of a file that is
@@ -21,16 +33,18 @@ endif()
 
 # Each compiler release adds warnings, which must not stop a user's build. These two are the compilers of CI.
 set(circula_reference_compiler OFF)
-if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 16)\\.")
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 16|Clang 22)\\.")
   set(circula_reference_compiler ON)
 endif()
 option(CIRCULA_WERROR "Treat compiler warnings as errors" ${circula_reference_compiler})
 
-# Without -Wnull-dereference: GCC 12 reports it inside Boost.System's result and variant, where no path has it.
+# Without -Wnull-dereference: GCC reports it inside Boost.System's result and variant, where no path has it.
 add_library(circula_flags INTERFACE)
 target_compile_options(circula_flags INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual
   -Wimplicit-fallthrough -Wunused-result $<$<BOOL:${CIRCULA_WERROR}>:-Werror>)
+# Boost.Outcome's macros use __COUNTER__.
+target_compile_options(circula_flags INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>)
 target_include_directories(circula_flags INTERFACE ${CMAKE_SOURCE_DIR})
 
 # In position-independent code GCC otherwise inlines no function that another library could replace.

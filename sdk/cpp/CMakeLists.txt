@@ -7,6 +7,8 @@ target_link_libraries(circula_verifier PRIVATE circula_flags circula_ledger)
 target_include_directories(circula_verifier INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>
                                                       $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_link_options(circula_verifier PRIVATE -Wl,--exclude-libs,ALL -Wl,--gc-sections)
+# A program that links it may have loaded an older standard library.
+target_link_options(circula_verifier PRIVATE -static-libstdc++)
 # Programs that were built against 0.2 keep working, so the SOVERSION does not follow the version.
 set_target_properties(circula_verifier PROPERTIES EXPORT_NAME verifier OUTPUT_NAME circula-verifier
                       VERSION ${PROJECT_VERSION} SOVERSION 0.2)

@@ -67,8 +67,10 @@ void add_threads(Sql& sql, const Site& site, const std::string& oid, bool is_ass
        row.executeStep();) {
     const std::string id = text_in(row, "thread"), sender = text_in(row, "sender");
     const std::string object = id.substr(0, id.find('.'));
-    OwnTask one{
-        "thread", id, {.since_s = number_in(row, "time_ms") / 1000, .waiting = {sender}}, {{"by", sender}}};
+    OwnTask one{"thread",
+                id,
+                {.action = "", .since_s = number_in(row, "time_ms") / 1000, .waiting = {sender}},
+                {{"by", sender}}};
     boost::split(one.task.actors, text_in(row, "parties"), [](char c) { return c == ','; });
     std::erase(one.task.actors, sender);
     if (one.task.actors.size() > 1) std::erase(one.task.actors, site.oid);
@@ -205,8 +207,8 @@ Result<void> announce_late_tasks(Site& site, const std::string& oid) {
   CIRCULA_TRY(const auto found, own_tasks_of(site, oid, false));
   for (const OwnTask& one : found) {
     const ledger::Task& task = one.task;
-    const bool is_actor = std::ranges::count(task.actors, oid) != 0;
-    if (!is_actor && std::ranges::count(task.waiting, oid) == 0) continue;
+    const bool is_actor = std::ranges::contains(task.actors, oid);
+    if (!is_actor && !std::ranges::contains(task.waiting, oid)) continue;
     const auto view = node::api::task_view(task, one.fields, static_cast<std::uint64_t>(now_ms()));
     if (!api::Task(view).late()) continue;
     const auto text = [&] {

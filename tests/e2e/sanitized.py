@@ -38,7 +38,7 @@ exec {shlex.quote(str(plain))} "$@"
 def with_symbols(report: str) -> str:
     frame = re.compile(r'^".+" 0x\w+$', re.MULTILINE)
     addresses = "".join(f"{address}\n" for address in frame.findall(report))
-    symbols = subprocess.run(["llvm-symbolizer-16", "--pretty-print"], input=addresses, capture_output=True, text=True)
+    symbols = subprocess.run(["llvm-symbolizer-22", "--pretty-print"], input=addresses, capture_output=True, text=True)
     names = iter(symbols.stdout.split("\n\n"))
     return frame.sub(lambda address: f"    {next(names, '')} ({address[0]})", report)
 

@@ -38,7 +38,7 @@ class Reports(unittest.TestCase):
         (self.folder / "bin").mkdir()
         (self.folder / "bin/circula").symlink_to("/bin/true")
         (self.folder / "shift").write_bytes((4 * 10**18).to_bytes(8, sys.byteorder))
-        command = f"clang++-16 -g -fsanitize={sanitizers} -fno-sanitize-recover=undefined -o service -x c++ -"
+        command = f"clang++-22 -g -fsanitize={sanitizers} -fno-sanitize-recover=undefined -o service -x c++ -"
         subprocess.run(command.split(), input=SERVICE, cwd=self.folder, text=True, check=True)
 
     def expect(self, words: str, status: int, error: str, story_status: int = 0) -> None:

@@ -39,9 +39,16 @@ check 'scripts/test needs no linter, browser or LibreOffice' 0 "$(lists test 'cl
 check 'scripts/test all does' 1 "$(lists test-all 'libreoffice.*clang.*chromium')"
 check 'scripts/package --check gets debootstrap' 1 "$(lists package-check debootstrap)"
 check 'Debian 12 gets the newer Boost' 1 "$(lists build libboost-url1.81-dev)"
-check 'Debian 12 gets Clang for the quick build' 1 "$(lists build clang-16)"
+check 'Debian 12 gets Clang for the quick build' 1 "$(lists build clang-22)"
 check 'Debian 13' 0 "$(setup debian 13 0 test)"
 check 'Debian 13 gets its default Boost' 1 "$(grep -c libboost-url-dev apt.log)"
-check 'Debian 13 has no Clang 16' 0 "$(grep -c clang-16 apt.log || true)"
+check 'Debian 13 has no Clang 22' 0 "$(grep -c clang-22 apt.log || true)"
 check 'Debian 13 lacks the linters' 9 "$(setup debian 13 0 test-all)"
+
+for old in 'g++ 12.2.0' 'cmake cmake version 4.3.9' 'node v24.1.0'; do
+  stand_in "${old%% *}" "echo ${old#* }"
+  check "an old ${old%% *}" 9 "$(setup debian 12 0 build)"
+  check 'its version is named' 1 "$(grep -cF "(found: ${old##*[ v]})" said.log)"
+  rm "bin/${old%% *}"
+done
 finish

@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 PROJECT = """
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(small C)
 option(CIRCULA_JEMALLOC "" ON)
 find_program(GENERATOR small-generator REQUIRED)
@@ -35,7 +35,7 @@ class SystemUpdate(unittest.TestCase):
         (self.clone / "CMakePresets.json").write_text(json.dumps(presets))
         (self.clone / "CMakeLists.txt").write_text(PROJECT)
         self.install("include/small.h", "#define HEADER 1\n")
-        self.install("bin/cc", '#!/bin/sh\nexec clang-16 -DCOMPILER=1 "$@"\n')
+        self.install("bin/cc", '#!/bin/sh\nexec clang-22 -DCOMPILER=1 "$@"\n')
         self.install("bin/small-generator", "#!/bin/sh\necho '#define GENERATOR 1'\n")
         self.install("lib/libsmall-1.a", "INPUT(-lm)\n")
 
