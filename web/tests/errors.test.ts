@@ -121,12 +121,21 @@ describePages("errors in Chinese", (pages) => {
   /** Waits for the translated detail. Without a message, expects the code's cause and fix, and the collapsed original. */
   async function expectExplained(page: Page, selector: string, { code, detail, message }: Sample) {
     const cause = message ? translate(message, catalogue) : catalogue.get(outcomes[code].cause);
-    const shown = page.locator(selector, { hasText: String(cause) });
+    const aroundTimes = String(cause)
+      .split(/\d{4}-\d\d-\d\dT[\d:.+]+Z?/)
+      .map(forCustomers);
+    const shown = aroundTimes.reduce((found, hasText) => found.filter({ hasText }), page.locator(selector));
     const text = await shown.innerText();
+    expect.soft(text).not.toMatch(/ppm|\d\dT\d\d:|\/v1\//);
     // A veto ends with the regulator's own reason, which is never translated.
     const userText = code === "E_VETOED" ? String(message?.arguments.at(-1)) : "";
     expect.soft(englishIn(text.replace(userText, "")), text).toEqual([]);
-    expect.soft(text.replace(String(cause), ""), "a remedy for the command line").not.toMatch(/`|--\w/);
+    expect
+      .soft(
+        aroundTimes.reduce((rest, part) => rest.replace(part, ""), text),
+        "a remedy for the command line",
+      )
+      .not.toMatch(/`|--\w/);
     if (message) return;
     expect(text).toContain("请先在该交易机构入金");
     expect(await shown.locator("details:not([open]) [lang=en]").textContent()).toBe(detail);
