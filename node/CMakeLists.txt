@@ -32,7 +32,7 @@ endforeach()
 configure_file(messages/embedded.cpp.in messages_embedded.cpp @ONLY)
 target_sources(circula_node PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/messages_embedded.cpp)
 
-# False alarms of GCC 12 about coroutines: mismatched allocation once they are inlined; and that the thread
+# False alarms of GCC about coroutines: mismatched allocation once they are inlined; and that the thread
 # sanitizer does not see Asio's fences (it does see the mutexes beside them).
 set(asio_options -Wno-mismatched-new-delete)
 if(CIRCULA_SANITIZE MATCHES "thread" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

@@ -46,7 +46,7 @@ constexpr bool fits(char letter) {
 template <class... Parts>
 constexpr bool fit(std::string_view forms) {
   const std::string_view form = forms.substr(0, forms.find(' '));
-  std::size_t at = 0;
+  [[maybe_unused]] std::size_t at = 0;
   if (form.size() == sizeof...(Parts) && (fits<Parts>(form[at++]) && ...)) return true;
   return form.size() < forms.size() && fit<Parts...>(forms.substr(form.size() + 1));
 }

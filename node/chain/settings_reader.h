@@ -118,13 +118,14 @@ class SettingsReader {
   }
 
   // The first of the names unless it says another one.
-  std::string one_of(std::string_view key, const std::vector<std::string>& names) {
-    auto text = value_of<std::string>(key, names.front());
-    if (std::ranges::find(names, text) != names.end()) return text;
+  std::string one_of(std::string_view key, std::initializer_list<std::string_view> names) {
+    std::string first(*names.begin());
+    auto text = value_of<std::string>(key, first);
+    if (std::ranges::contains(names, text)) return text;
     std::string all;
-    for (const std::string& name : names) all += (all.empty() ? "" : ", ") + name;
+    for (const std::string_view name : names) all.append(all.empty() ? "" : ", ").append(name);
     fault(UserMessage("invalid value \"{}\"; expected one of {}", text, all), key);
-    return names.front();
+    return first;
   }
 
   LogLevel chosen_log_level() {

@@ -4,7 +4,7 @@ include(GNUInstallDirs)
 
 install(TARGETS circula RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT program)
 install(DIRECTORY ${circula_runtime}/ DESTINATION lib/circula COMPONENT program PATTERN VERSION EXCLUDE)
-set_target_properties(circula PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/circula")
+set_target_properties(circula PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/circula" BUILD_WITH_INSTALL_RPATH ON)
 
 set(CPACK_PACKAGE_CONTACT "the operators of Circula <circula@example.invalid>")
 set(generated ${CMAKE_BINARY_DIR}/packaged)

@@ -43,6 +43,8 @@ add_library(circula_flags INTERFACE)
 target_compile_options(circula_flags INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual
   -Wimplicit-fallthrough -Wunused-result $<$<BOOL:${CIRCULA_WERROR}>:-Werror>)
+# GCC suspects every reference that a function returns, if any argument was a temporary.
+target_compile_options(circula_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-dangling-reference>)
 # Boost.Outcome's macros use __COUNTER__.
 target_compile_options(circula_flags INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>)
 target_include_directories(circula_flags INTERFACE ${CMAKE_SOURCE_DIR})

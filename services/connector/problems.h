@@ -67,7 +67,9 @@ class Problems {
   template <class T>
   void report(const std::string& source, ProblemKind kind, const std::string& subject,
               const Result<T>& result) {
-    report(source, result ? std::vector<Problem>() : std::vector<Problem>{{kind, subject, result.error()}});
+    std::vector<Problem> problems;
+    if (!result) problems.push_back({kind, subject, result.error()});
+    report(source, std::move(problems));
   }
   [[nodiscard]] std::vector<Problem> all() const;
 

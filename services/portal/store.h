@@ -23,7 +23,7 @@ class Sql {
 
   [[nodiscard]] SQLite::Statement query(const char* text, const auto&... values) {
     SQLite::Statement statement(database_, text);
-    int at = 0;
+    [[maybe_unused]] int at = 0;
     (bind(statement, ++at, values), ...);
     return statement;
   }
