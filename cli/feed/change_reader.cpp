@@ -173,9 +173,14 @@ Result<FeedPage> read_feed_page(NodeClient& client, const FeedCursor& cursor,
   page.cursor.reader = text_at(response, "reader");
   page.cursor.scope = text_at(response, "scope");
   CIRCULA_TRY(check_same_feed(cursor, page.cursor));
-  const std::uint64_t required = std::max(cursor.log_size, current.log_size);
-  if (const std::uint64_t size = number_at(response, "log_size"); size < required)
-    return lagging_node(size, required);
+  const std::uint64_t size = number_at(response, "log_size");
+  if (size < current.log_size) return lagging_node(size, current.log_size);
+  if (size < cursor.log_size)
+    return error(
+        Code::E_UNAVAILABLE,
+        UserMessage(
+            "{}; if the chain was restarted from a backup, keep this copy as evidence and start a new feed",
+            lagging_node(size, cursor.log_size).detail));
   if (response.contains("proof")) {
     CIRCULA_TRY(const auto policy, current_policy(client, text_at(page.proof(), "checkpoint")));
     CIRCULA_TRY(verify_feed_entries(page, page.proof(), policy));

@@ -169,9 +169,10 @@ def between_backups(world: World, host: str, service: str) -> Iterator[None]:
     def began() -> int:
         return int(world.machines[host].run(f"cat /var/www/circula/{service}.backup"))
 
-    earlier = began()
-    time.sleep(max(0, earlier + 60 - time.time()))
-    wait_until("the next backup has ended", lambda: began() != earlier)
+    now = time.time()  # a backup that is already running lacks what has just happened
+    while began() <= now and time.time() < now + 120:  # the timer's period
+        time.sleep(1)
+    wait_until("the next backup has ended", lambda: began() > now)
     last = began()
     yield
     time.sleep(max(0, last + 110 - time.time()))
@@ -258,7 +259,7 @@ def reconciles(operator: Operator, trade: Trade, lost: list[tuple[float, str, An
         operator.install(host)
 
 
-def loses_every_host(operator: Operator, trade: Trade) -> None:
+def loses_every_host(operator: Operator, trade: Trade, database: Any) -> None:
     world = operator.world
     stop_backups(world, "ac")
     trade.start()
@@ -272,6 +273,7 @@ def loses_every_host(operator: Operator, trade: Trade) -> None:
     operator.follow(blocks_under("runbook.md", "Loss of a host")[1][:1])
     assert "host b " in operator.printed[0]
     operator.run("circula deploy replace exchange.toml a b c --backup chain --yes")
+    database.execute("ALTER SCHEMA circula RENAME TO before_restart")
     for host in "abc":
         operator.install(host)
     for step in operator.json("deploy check exchange.toml", 8)["steps"]:
@@ -286,6 +288,7 @@ def loses_every_host(operator: Operator, trade: Trade) -> None:
     trade.start()
     trade.stop()
     trade.check_books()
+    assert database.rows("SELECT FROM subjects WHERE subject LIKE 'contract/%'")
     in_browser(operator, "returns")
     passed(f"three destroyed hosts return in {downtime} s; they lose {loss} s, and nothing is paid twice")
 
@@ -320,7 +323,7 @@ def three_hosts(world: World) -> None:
     trade.stop()
     trade.check_books()
     moves_the_portal(operator)
-    loses_every_host(operator, trade)
+    loses_every_host(operator, trade, database)
 
 
 def verifiers_notice_the_restart(operator: Operator) -> None:
