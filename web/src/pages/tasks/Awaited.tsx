@@ -3,7 +3,6 @@ import { Actors } from "../../ledger/deal/Actors.tsx";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { useLoaded } from "../../loaded.ts";
-import { words as requestWords } from "../../requests/words.ts";
 import { actionName, blockedReason, TaskBadges, taskColumns } from "../../tasks/columns.tsx";
 import { refresh } from "../../tasks/queue.ts";
 import { addressOf, detailsAddress, isDeal, oldestFirst, type Task, tasksIn } from "../../tasks/task.ts";
@@ -35,7 +34,7 @@ export default function Awaited({ oid, queue: { awaited, nowMs } }: { oid: strin
         </div>
       ),
     },
-    { title: requestWords().waitingFor, show: ({ next }) => <Actors of={next} reader={oid} isFirst /> },
+    { title: say.actor, show: ({ next }) => <Actors of={next} reader={oid} isFirst /> },
     ...facts,
   ];
   return (
