@@ -51,7 +51,7 @@ set(CPACK_DEBIAN_VERIFIER_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_VERIFIER_PACKAGE_CONTROL_EXTRA ${CMAKE_SOURCE_DIR}/scripts/packaging/triggers ${CMAKE_BINARY_DIR}/shlibs)
 file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/shlibs CONTENT
      "libcircula-verifier $<TARGET_PROPERTY:circula_verifier,SOVERSION> circula-dev (>= ${PROJECT_VERSION})\n")
-set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
+set(CPACK_DEBIAN_PROGRAM_PACKAGE_CONTROL_STRICT_PERMISSION ON)  # it would make the verifier's `triggers` executable
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "permissioned ledger for data markets")
 set(CPACK_DEBIAN_PROGRAM_DESCRIPTION "Circula records data ownership, trades and income. This package contains
 the node, the connector, the portal, the command line, the web UI and the

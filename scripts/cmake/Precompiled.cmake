@@ -28,10 +28,11 @@ function(circula_headers_hash name)
     file(RELATIVE_PATH sysroot ${CMAKE_BINARY_DIR} ${CMAKE_SYSROOT})
     string(PREPEND sysroot --sysroot=)
   endif()
+  separate_arguments(flags UNIX_COMMAND "${CMAKE_CXX_FLAGS}")
   set(sum CMakeFiles/${name}.dir/cmake_pch.hxx${CMAKE_PCH_EXTENSION}.sum)
   add_custom_command(OUTPUT ${sum} DEPFILE ${name}.d DEPENDS ${CMAKE_BINARY_DIR}/${name}.h circula_ledger_proto_sources
                      COMMAND ${CMAKE_CXX_COMPILER} -std=c++${CMAKE_CXX_STANDARD} -I ${root} -I proto -E -dD -MD -MF ${name}.d -MT ${sum}
-                             ${sysroot} ${circula_standard_library} -x c++ ${name}.h -o ${name}.ii
+                             ${sysroot} ${flags} ${circula_standard_library} -x c++ ${name}.h -o ${name}.ii
                      COMMAND ${CMAKE_COMMAND} -E sha256sum ${name}.ii > ${sum}
                      COMMENT "Hashing ${name}" VERBATIM)
   target_sources(${name} PRIVATE ${CMAKE_BINARY_DIR}/${sum})
