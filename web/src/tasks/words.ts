@@ -9,7 +9,7 @@ export const words = inBothLanguages(
       sell_assessment: "Get a compliance assessment",
       sell_listing: "List the product",
     },
-    actor: "Waiting for",
+    actor: "Assigned to",
     type: "Task type",
     viewAll: (count: number) => `View all (${count})`,
     empty: "No open tasks",
