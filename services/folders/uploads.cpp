@@ -172,11 +172,10 @@ Result<void> Uploads::publish(const std::string& signed_statement, std::string_v
   for (Entry& file : files) {
     auto size = store_.contents().size_of(file.sha256);
     if (!size) {
-      if (file.sha256 == crypto::empty_root()) {
+      if (uploaded.insert(file.sha256).second && file.sha256 == crypto::empty_root()) {
         CIRCULA_TRY(write_text(path_of(file.sha256), ""));
       }
       size = Contents::size_at(path_of(file.sha256));
-      uploaded.insert(file.sha256);
     }
     if (!size)
       return error(Code::E_NOT_FOUND, UserMessage("{} has not been uploaded", quoted_text(file.path)));
