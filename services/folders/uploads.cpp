@@ -134,7 +134,7 @@ Result<std::uint64_t> Uploads::append(const StoredFile& file, std::uint64_t offs
   if (disk.ftruncate(partial.number(), offset) != 0 ||
       ledger::write_all(disk, partial.number(), part.data(), part.size()) != 0 ||
       disk.fsync(partial.number()) != 0) {
-    const Error failure = ledger::disk_error("cannot write {}", path);
+    Error failure = ledger::disk_error("cannot write {}", path);
     disk.ftruncate(partial.number(), offset);
     return failure;
   }
