@@ -251,7 +251,7 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   if (has_feature(plan.rules, ledger::Feature::kAttestations)) plan_assessments(year);
   if (has_feature(plan.rules, ledger::Feature::kMeteredUse)) {
     plan_metering(year);
-    plan_deliverable_products(year);
+    plan_deliverable_products(year, plan.connector);
   }
   if (has_feature(plan.rules, ledger::Feature::kSharing)) plan_sharing(year);
   if (has_feature(plan.rules, ledger::Feature::kOperations)) plan_operation(year);

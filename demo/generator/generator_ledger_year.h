@@ -30,6 +30,7 @@ struct GeneratorPlan {
   std::uint32_t notice_working_days = 5;  // of the chain's parameters
   std::uint32_t rules = 1;
   Language language = Language::kEnglish;  // of names, titles and documents
+  std::string connector = "export-batch";  // the process that delivers the provider's monthly API
 };
 
 struct GeneratedEnvelope {
@@ -44,6 +45,7 @@ struct GeneratedDocument {
   std::string name;
   std::string content;
   std::string asked_to_sign = {};  // oid, if the record is a draft that no exchange can read
+  std::string salt = {};           // in hex, if the digest is salted
 };
 
 struct GeneratedYear {

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "crypto/encoding.h"
 #include "demo/generator/generator_trade.h"
+#include "ledger/money/payout_request.pb.h"
 #include "ledger/values/feature.h"
 #include "ledger/values/object_id.h"
 
@@ -79,11 +81,45 @@ void begin_open_payout(GeneratorYearPlan& year) {
     (void)order_payout(year, *core.applicant, *core.home, std::min(available_minor, kPayoutMinor));
 }
 
+// The demo's clock is paused, so an account that a visitor registers would stay in its cooling-off period.
+void register_bank_account(GeneratorYearPlan& year, const GeneratedOrganisation& payee,
+                           const std::string& last_four) {
+  const GeneratedOrganisation& exchange = year.member("exchange-a");
+  const std::string bank = year.text({"Demo Bank", "演示银行"});
+  const std::string details =  // the holder, the bank and the number, normalised
+      year.text({"DEMO_ACCOUNT|DEMO_BANK", "演示账户|演示银行"}) + "|000000000000" + last_four;
+  const crypto::Digest salt = crypto::sha256(payee.oid + std::to_string(year.seed));
+  year.documents.push_back(
+      {.author = payee.oid, .name = "account.txt", .content = details, .salt = crypto::to_hex(salt.view())});
+  const auto name_account = [&](auto& body) {
+    body.set_payee(payee.oid);
+    body.set_exchange(exchange.oid);
+    body.set_currency("CNY");
+    body.mutable_account()->set_suite(1);
+    body.mutable_account()->set_salted(true);
+    body.mutable_account()->set_digest(
+        std::string(crypto::hmac_sha256(salt.view(), crypto::as_bytes(details)).text()));
+  };
+  ledger::proto::PayoutRequest request;
+  name_account(*request.mutable_register_());
+  request.mutable_register_()->set_bank_name(bank);
+  request.mutable_register_()->set_last_four(last_four);
+  year.diary.write(29, request, {&payee.officer()}, ledger::Code::E_OK, {}, 2);
+  name_account(*request.mutable_confirm());
+  year.diary.write(29, request, {&settlement_bank(year.world, exchange).finance()}, ledger::Code::E_OK, {},
+                   2);
+}
+
 }  // namespace
 
 void plan_tasks(GeneratorYearPlan& year, std::int64_t last_day) {
   for (const OpenDeal& deal : kOpenDeals) plan_open_deal(year, deal, last_day);
   for (const RecentSale& sale : kRecentSales) plan_recent_sale(year, sale, last_day);
+  if (has_feature(year.rules, ledger::Feature::kStandingOffers))
+    year.at_day(last_day - 2, [&year] {
+      register_bank_account(year, year.member("buyer"), "1001");
+      register_bank_account(year, year.member("provider"), "1002");
+    });
   year.at_day(last_day, [&year] {
     top_up_buyer(year);
     begin_open_payout(year);

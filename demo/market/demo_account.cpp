@@ -4,9 +4,11 @@
 #include <openssl/kdf.h>
 
 #include <boost/json.hpp>
+#include <filesystem>
 #include <thread>
 
 #include "cli/shell/program.h"
+#include "client/files/local_file.h"
 #include "client/home/key_store.h"
 #include "client/text/json_fields.h"
 #include "crypto/encoding.h"
@@ -39,18 +41,47 @@ SiteCredential password_credential(const std::string& password, crypto::ByteView
   return {SiteSecret::from(out.view().first(32)), crypto::to_hex(out.view().last(32))};
 }
 
-SiteCredential device_credential(const SiteSecret& secret) {
-  const crypto::ByteView info = crypto::as_bytes("circula site device");
+DerivedSecrets derived_secrets(crypto::ByteView secret, std::string_view purpose) {
+  const crypto::ByteView info = crypto::as_bytes(purpose);
   const crypto::Owned<EVP_PKEY_CTX, EVP_PKEY_CTX_free> hkdf(
       crypto::created(EVP_PKEY_CTX_new_id(EVP_PKEY_HKDF, nullptr)));
   DerivedSecrets out{};
   std::size_t size = out.size();
   crypto::require_success(
       EVP_PKEY_derive_init(hkdf.get()) == 1 && EVP_PKEY_CTX_set_hkdf_md(hkdf.get(), EVP_sha256()) == 1 &&
-      EVP_PKEY_CTX_set1_hkdf_key(hkdf.get(), secret.data(), SiteSecret::kSize) == 1 &&
+      EVP_PKEY_CTX_set1_hkdf_key(hkdf.get(), secret.data(), static_cast<int>(secret.size())) == 1 &&
       EVP_PKEY_CTX_add1_hkdf_info(hkdf.get(), info.data(), static_cast<int>(info.size())) == 1 &&
       EVP_PKEY_derive(hkdf.get(), out.data(), &size) == 1);
+  return out;
+}
+
+SiteCredential device_credential(const SiteSecret& secret) {
+  const DerivedSecrets out = derived_secrets(secret.view(), "circula site device");
   return {SiteSecret::from(out.view().last(32)), crypto::to_hex(out.view().first(32))};
+}
+
+// Registers another officer key, which then exists only as the returned code (web/src/identity/site/recovery_code.ts).
+Result<std::string> register_recovery_code(const std::string& home) {
+  crypto::Bytes body(17);  // the last byte stays 0, for Ed25519
+  crypto::random_bytes({body.data(), 16});
+  const std::string file = home + "/recovery.hex";
+  CIRCULA_TRY(
+      write_text(file, crypto::to_hex(derived_secrets(body, "circula recovery code").view().first(32))));
+  CIRCULA_TRY(run_command({"key", "import", "recovery", file, "--scheme", "ed25519", "--home", home}));
+  CIRCULA_TRY(run_command({"submit", "key", "add", "recovery", "--key", "officer", "--yes", "--home", home}));
+  std::error_code ignored;
+  for (const std::string& path : {file, home + "/keys/recovery.pem", home + "/keys/recovery.pub"})
+    std::filesystem::remove(path, ignored);
+
+  const crypto::Digest checksum = crypto::sha256(body);
+  body.append_range(checksum.view().first(3));
+  std::string code;
+  for (std::size_t bit = 0; bit < body.size() * 8; bit += 5) {
+    const unsigned pair = body[bit / 8] * 256U + body[(bit + 4) / 8];
+    if (bit != 0 && bit % 20 == 0) code += '-';
+    code += "0123456789ABCDEFGHJKMNPQRSTVWXYZ"[pair >> (11 - bit % 8) & 31];
+  }
+  return code;
 }
 
 std::string sealed_keys(const SiteCredential& credential, const std::vector<AccountKey>& keys) {
@@ -141,6 +172,9 @@ Result<DemoAccount> create_demo_account(const DemoSubject& demo, DemoPortal& sit
                          {"language", "zh"},
                          {"account", sealed}}));
   CIRCULA_TRY(run_command({"submit", "key", "add", "site", "--yes", "--home", home}));
+  if (!is_clerk) {
+    CIRCULA_TRY(account.recovery_code, register_recovery_code(home));
+  }
   return account;
 }
 

@@ -10,7 +10,8 @@ namespace circula::cli {
 struct DemoAccount {
   std::string address;
   std::string password;
-  std::string device_secret;  // of a remembered device, in hex
+  std::string device_secret;       // of a remembered device, in hex
+  std::string recovery_code = {};  // a clerk has none
 };
 
 [[nodiscard]] ledger::Result<DemoAccount> create_demo_account(const DemoSubject& demo, DemoPortal& site,

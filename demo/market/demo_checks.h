@@ -41,9 +41,9 @@ void check_refusals(DemoSubject& demo);        // a transfer by a non-holder, wr
 void check_receipt(DemoSubject& demo);         // offline; with one bit changed
 void check_kill(DemoSubject& demo);
 void check_sm2_member(DemoSubject& demo);  // admits it; since rules 4
-// These return a service, which keeps running; null if it has not started.
-[[nodiscard]] std::unique_ptr<DemoPortal> check_portal(DemoSubject& demo);
-[[nodiscard]] std::unique_ptr<DemoSeller> check_delivery(DemoSubject& demo);
-void check_audit(DemoSubject& demo);  // stops the last node
+// The portal keeps running. Null if it has not started.
+[[nodiscard]] std::unique_ptr<DemoPortal> check_portal(DemoSubject& demo, const std::string& hosting);
+void check_delivery(DemoSubject& demo, DemoSeller& seller);  // starts its connectors, which keep running
+void check_audit(DemoSubject& demo);                         // stops the last node
 
 }  // namespace circula::cli

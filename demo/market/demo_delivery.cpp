@@ -50,7 +50,10 @@ Result<void> buy_and_freeze(DemoSubject& demo, const DemoSeller& seller) {
   const Cluster& cluster = demo.cluster;
   const std::string &product = seller.product(), saved = cluster.directory + "/bought.csv";
   const std::string sample = demo_arrivals(demo.shell.language());
-  CIRCULA_TRY(const auto download, buy_in_demo(demo, {"buy", product}, saved));
+  // Under a standing offer, the buyer has already paid for this month.
+  CIRCULA_TRY(const auto download, demo.truth.counts.contains("standing_offers")
+                                       ? act_in_demo(cluster, "buyer", {"download", product, "-o", saved})
+                                       : buy_in_demo(demo, {"buy", product}, saved));
   CIRCULA_TRY(const auto content, read_text(saved));
   demo.report.check({"download", tr("Buyer downloads the file, and proves it against the ledger")},
                     content == sample && flag_at(download, "proven") && flag_at(download, "acknowledged"),
@@ -87,8 +90,8 @@ Result<void> buy_and_freeze(DemoSubject& demo, const DemoSeller& seller) {
   return {};
 }
 
-// The buyer subscribes to the sample's first week, and then receives its second.
-Result<void> subscribe_and_update(DemoSubject& demo) {
+// The buyer subscribes to the sample's first week, and then receives its second. The exchange hosts both.
+Result<void> subscribe_and_update(DemoSubject& demo, const DemoSeller& seller) {
   const Cluster& cluster = demo.cluster;
   const std::string product = labelled_product(demo.truth, "subscription");
   const std::string source = cluster.directory + "/boardings", copy = cluster.directory + "/subscribed";
@@ -102,7 +105,9 @@ Result<void> subscribe_and_update(DemoSubject& demo) {
   boost::json::object download;
   for (std::uint64_t revision = 1; const auto& [name, text] : files) {
     CIRCULA_TRY(write_text(source + name, text));
-    CIRCULA_TRY(act_in_demo(cluster, "provider", {"connector", "publish", source, "--for", product}));
+    CIRCULA_TRY(
+        act_in_demo(cluster, "provider",
+                    {"connector", "publish", source, "--for", product, "--to", seller.host_origin()}));
     if (revision == 1) {
       CIRCULA_TRY(buy_in_demo(demo, {"buy", product, "--months", "3"}, copy));
     }
@@ -123,13 +128,12 @@ Result<void> subscribe_and_update(DemoSubject& demo) {
 
 }  // namespace
 
-std::unique_ptr<DemoSeller> check_delivery(DemoSubject& demo) {
-  auto seller = DemoSeller::start(demo.cluster, demo.truth, demo.shell.language());
-  auto done = seller ? buy_and_freeze(demo, **seller) : seller.error();
-  if (done) done = subscribe_and_update(demo);
+void check_delivery(DemoSubject& demo, DemoSeller& seller) {
+  auto done = seller.start_connectors(demo.cluster, demo.truth);
+  if (done) done = buy_and_freeze(demo, seller);
+  if (done) done = subscribe_and_update(demo, seller);
   if (!done)
     demo.report.fail({"delivery", tr("Buyer gets the data from the seller's connector")}, done.error());
-  return seller ? std::move(*seller) : nullptr;
 }
 
 }  // namespace circula::cli

@@ -17,13 +17,17 @@ inline constexpr const char* kDemoPortalOperator = "exchange-a";
 // Lists the portal in the nodes' settings. REQUIRES: the nodes have not started yet.
 [[nodiscard]] ledger::Result<void> list_demo_portal(const Cluster& cluster);
 [[nodiscard]] std::string demo_portal_origin(const Cluster& cluster);
+// For a portal or a connector. The error quotes its log.
+[[nodiscard]] ledger::Result<void> await_ready(const ProcessName& process, const std::string& origin,
+                                               const std::string& log);
 
 // Stops the portal when it is destroyed.
 class DemoPortal {
  public:
   // Returns once the portal is ready.
   [[nodiscard]] static ledger::Result<std::unique_ptr<DemoPortal>> start(const Cluster& cluster,
-                                                                         Language language);
+                                                                         Language language,
+                                                                         const std::string& hosting);
   DemoPortal(const ProcessName& process, node::HttpClient client, std::unique_ptr<DemoMailbox> mailbox)
       : process_(process), client_(std::move(client)), mailbox_(std::move(mailbox)) {}
   DemoPortal(const DemoPortal&) = delete;

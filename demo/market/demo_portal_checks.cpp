@@ -140,8 +140,8 @@ Result<void> fill_and_check(DemoSubject& demo, DemoPortal& served) {
 
 }  // namespace
 
-std::unique_ptr<DemoPortal> check_portal(DemoSubject& demo) {
-  auto started = DemoPortal::start(demo.cluster, demo.shell.language());
+std::unique_ptr<DemoPortal> check_portal(DemoSubject& demo, const std::string& hosting) {
+  auto started = DemoPortal::start(demo.cluster, demo.shell.language(), hosting);
   const auto done = started ? fill_and_check(demo, **started) : started.error();
   if (!done)
     demo.report.fail({"portal", tr("Exchange's portal stores documents and messages")}, done.error());

@@ -57,11 +57,13 @@ const std::string_view kDemoLogo = R"svg(<svg xmlns="http://www.w3.org/2000/svg"
 </svg>
 )svg";
 
-std::string demo_portal_settings(Language language, const std::string& nodes, int port, int mail_port) {
+std::string demo_portal_settings(Language language, const std::string& nodes, int port, int mail_port,
+                                 const std::string& hosting) {
   const FictionalPlace town = fictional_place(0);  // of the first founder
   return fmt::format(
       R"toml(nodes = {0}
 site = true
+hosting = "{7}"
 
 [listen]
 http = "127.0.0.1:{1}"
@@ -89,7 +91,7 @@ number = "0000 0000 0000 0001"
 )toml",
       nodes, port, town.chinese, town.english,
       sample_text(language, {fmt::format("1 Data Avenue, {}", town.english), town.chinese + "市数据大道1号"}),
-      sample_text(language, {"Demo Bank", "演示银行"}), mail_port);
+      sample_text(language, {"Demo Bank", "演示银行"}), mail_port, hosting);
 }
 
 boost::json::object application_key(const crypto::Digest& chain_id, const std::string& oid,

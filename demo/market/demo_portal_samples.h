@@ -15,7 +15,7 @@ extern const std::string_view kDemoLogo;
 
 // portal.toml. `nodes` is an array of URLs.
 [[nodiscard]] std::string demo_portal_settings(Language language, const std::string& nodes, int port,
-                                               int mail_port);
+                                               int mail_port, const std::string& hosting);
 // An item of an application's `keys`.
 [[nodiscard]] boost::json::object application_key(const crypto::Digest& chain_id, const std::string& oid,
                                                   const crypto::SigningKey& key, const char* usage,

@@ -68,6 +68,7 @@ class Cleanup {
   Cleanup(const Cleanup&) = delete;
   Cleanup& operator=(const Cleanup&) = delete;
   void stop_first(const ProcessName& up) { up_ = up; }
+  void keep() { keep_ = true; }
   void announce() {
     if (interrupted() && !std::exchange(has_announced_, true))
       shell_.terminal().note(tr("Stopping the demo..."));
@@ -123,7 +124,8 @@ Result<GeneratedWorld> world_of(Shell& shell, const Cluster& cluster) {
 std::string truth_file(const Cluster& cluster) { return cluster.directory + "/truth.json"; }
 
 // What to send; what must come out of it stands in the truth file alone.
-Result<DemoData> generate_for(GeneratedWorld& world, const Cluster& cluster, const DemoPlan& wanted) {
+Result<DemoData> generate_for(GeneratedWorld& world, const Cluster& cluster, const DemoPlan& wanted,
+                              const DemoSeller& seller) {
   auto chain = crypto::fixed_from_hex<crypto::Digest>(cluster.chain_id, "chain id");
   if (!chain) return error(Code::E_FORMAT, "the cluster's chain id is invalid");
   const GeneratorPlan plan{.seed = wanted.seed,
@@ -131,7 +133,8 @@ Result<DemoData> generate_for(GeneratedWorld& world, const Cluster& cluster, con
                            .chain_id = *chain,
                            .notice_working_days = kNoticeWorkingDays,
                            .rules = cluster.rules,
-                           .language = wanted.language};
+                           .language = wanted.language,
+                           .connector = seller.provider_process()};
   CIRCULA_TRY(auto year, generate_year(plan, world));
   DemoData data;
   data.rush_before = year.envelopes.size() / 2;
@@ -148,12 +151,7 @@ Result<GeneratorTruth> read_truth(const Cluster& cluster) {
   return truth_from_json(document);
 }
 
-struct DemoServices {
-  std::unique_ptr<DemoPortal> portal;
-  std::unique_ptr<DemoSeller> seller;
-};
-
-DemoServices run_checks(DemoSubject& demo) {
+std::unique_ptr<DemoPortal> run_checks(DemoSubject& demo, DemoSeller& seller) {
   check_load(demo);
   check_same_root(demo);
   check_every_record(demo);
@@ -166,9 +164,10 @@ DemoServices run_checks(DemoSubject& demo) {
   check_receipt(demo);
   check_kill(demo);
   check_sm2_member(demo);
-  DemoServices services{check_portal(demo), check_delivery(demo)};
+  auto site = check_portal(demo, seller.host_origin());
+  check_delivery(demo, seller);
   check_audit(demo);
-  return services;
+  return site;
 }
 
 // The audit stopped the regulator's node. If it does not come back, the regulator's link shows the error.
@@ -180,17 +179,23 @@ void restart_learner(const Cluster& cluster) {
     std::this_thread::sleep_for(kRunPoll);
 }
 
-void stay(const DemoSubject& demo, const DemoServices& services) {
+bool is_any_node_up(const Cluster& cluster) {
+  return std::ranges::any_of(cluster.nodes, [&](const ClusterNode& node) {
+    return read_pid_file(cluster.pid_file(node)).has_value();
+  });
+}
+
+// Until Ctrl-C, or until `circula down` has stopped the nodes.
+void stay(const DemoSubject& demo, DemoPortal* site, const DemoSeller& seller) {
   restart_learner(demo.cluster);
   Terminal& terminal = demo.shell.terminal();
-  const std::string links = demo_links(demo, services.portal.get());
+  const std::string links = demo_links(demo, site);
   if (interrupted()) return;
   terminal.note("\n" + links);
-  terminal.note(demo_suggestions(terminal, demo.cluster, demo.truth,
-                                 services.seller ? services.seller->product() : ""));
+  terminal.note(demo_suggestions(terminal, demo.cluster, demo.truth, seller.product()));
   terminal.note(tr("Press Ctrl-C to stop the demo."));
-  while (!interrupted()) {
-    if (const auto mailed = services.portal ? services.portal->mailbox().take() : std::nullopt)
+  while (!interrupted() && is_any_node_up(demo.cluster)) {
+    if (const auto mailed = site != nullptr ? site->mailbox().take() : std::nullopt)
       terminal.note(tr("Mailed code for {}: {}", mailed->address, mailed->code));
     std::this_thread::sleep_for(kRunPoll);
   }
@@ -210,7 +215,8 @@ Result<int> run_demo(Shell& shell, const DemoPlan& plan) {
   if (!up) return up.error();
   CIRCULA_TRY(auto cluster, read_cluster(directory));
   CIRCULA_TRY(auto world, world_of(shell, cluster));
-  CIRCULA_TRY(auto data, generate_for(world, cluster, plan));
+  CIRCULA_TRY(const auto seller, DemoSeller::listen(plan.language));
+  CIRCULA_TRY(auto data, generate_for(world, cluster, plan, *seller));
   shell.terminal().note(tr("Loading a year of sample trading..."));
   auto load = load_year(shell, cluster, data);
   if (interrupted()) return kInterrupted;
@@ -220,11 +226,12 @@ Result<int> run_demo(Shell& shell, const DemoPlan& plan) {
   shell.terminal().note(tr("Checking the ledger against the expected results..."));
   DemoReport report(shell, plan.once);
   DemoSubject demo{shell, cluster, truth, acknowledged, *load, world, data.documents, report};
-  const DemoServices services = run_checks(demo);
+  const auto site = run_checks(demo, *seller);
   if (interrupted()) return kInterrupted;
   report.answer();
-  if (!plan.once) stay(demo, services);
-  cleanup.announce();  // the services stop before the cleanup runs
+  if (!plan.once) stay(demo, site.get(), *seller);
+  if (!plan.once && !interrupted()) cleanup.keep();  // `circula down` offers to start the nodes again
+  cleanup.announce();                                // the services stop before the cleanup runs
   return report.failed() == 0 ? 0 : 1;
 }
 

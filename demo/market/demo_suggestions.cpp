@@ -22,7 +22,7 @@ struct DemoRole {
 constexpr DemoRole kSiteRoles[] = {
     {"provider", "Provider: answer a price offer, and accept the purchase order"},
     {"vendor-b", "Vendor: review your income, then start a delivery"},
-    {"buyer", "Buyer: accept a delivery, approve a contract as its CDO, or report an erasure"},
+    {"buyer", "Buyer: renew or cancel a subscription, accept a delivery, or approve a contract as its CDO"},
     {kDemoPortalOperator, "Exchange: settle a sale, or admit an applicant"},
 };
 constexpr DemoRole kAppRoles[] = {
@@ -47,7 +47,8 @@ Result<std::string> site_role_lines(const DemoSubject& demo, DemoPortal& site, c
     page = link.substr(url.size(), link.find('\n') - url.size()) + "&";
   }
   return tr("{} ({}, password {})\n", translated(role.task), account.address, account.password) + "  " +
-         demo_portal_origin(cluster) + page + "device=" + account.device_secret + "\n";
+         demo_portal_origin(cluster) + page + "device=" + account.device_secret + "\n" +
+         (account.recovery_code.empty() ? "" : "  " + tr("Recovery code: {}\n", account.recovery_code));
 }
 
 std::string site_links(const DemoSubject& demo, DemoPortal& site) {

@@ -10,6 +10,7 @@ export const { CIRCULA_BIN: program = "" } = process.env;
 export interface Demo {
   /** Resolves to the demo's output once its market is ready. */
   readonly ready: Promise<string>;
+  readonly ended: Promise<unknown>;
   /** Everything that the demo has made, and room for more. */
   readonly directory: string;
   /** What a command says, in the home of a member. */
@@ -44,6 +45,7 @@ export function startDemo(language: "en" | "zh"): Demo {
   const links: Record<string, string> = {};
   return {
     ready,
+    ended,
     directory,
     run: (member, ...words) =>
       execFileSync(program, [...words, "--home", join(directory, "homes", member)], {

@@ -11,6 +11,8 @@ export const { CIRCULA_PICTURES: pictures } = process.env;
 
 export let demo: Demo;
 export let output: string;
+/** The origins of the portal and of its hosting connector. */
+export let services: readonly string[];
 export let browser: Browser;
 export const complaints: string[] = [];
 
@@ -18,6 +20,8 @@ export function useDemo(language: "en" | "zh"): void {
   beforeAll(async () => {
     demo = startDemo(language);
     output = await demo.ready;
+    const portal = output.match(/http:\S+(?=\/$)/gm)?.at(-1) ?? "";
+    services = [portal, (await (await fetch(`${portal}/v1/portal`)).json()).hosting];
     browser = await startBrowser();
   }, slowMachineMs);
   afterEach(() => closePages(browser));
@@ -38,11 +42,11 @@ export async function open(address: string, locale: string, offline = false): Pr
     const isAnswer = message.text().startsWith("Failed to load resource");
     if (message.type() === "error" && !isAnswer) complaints.push(message.text());
   });
-  const portal = output.match(/http:\S+(?=\/$)/gm)?.at(-1);
-  // The site also asks a node.
+  const [portal, host] = services;
+  // The site also asks a node and the host.
   const origins = [
     new URL(address).origin,
-    ...(address.startsWith(portal ?? "") ? (output.match(/http:\/\/[\d.:]+/g) ?? []) : [portal]),
+    ...(address.startsWith(portal ?? "") ? [host, ...(output.match(/http:\/\/[\d.:]+/g) ?? [])] : [portal]),
   ];
   page.on("request", (request) => {
     if (!origins.includes(new URL(request.url()).origin)) complaints.push(`asked for ${request.url()}`);

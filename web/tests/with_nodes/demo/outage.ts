@@ -1,9 +1,10 @@
 import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { barriers } from "../../browser.ts";
 
-import { demo, output, picture, signIn } from "./fixture.ts";
+import { demo, output, picture, services, signIn } from "./fixture.ts";
 
 const languages = [
   {
@@ -46,5 +47,12 @@ export default function tests(): void {
       expect(await barriers(page)).toEqual([]);
       await picture(page, "nodes");
     }
+  });
+
+  test("`circula down` also stops the demo's services, and keeps its files", async () => {
+    demo.run("exchange-a", "down", "--dir", demo.directory);
+    await demo.ended;
+    for (const origin of services) await expect(fetch(`${origin}/readyz`)).rejects.toThrow();
+    expect(existsSync(demo.directory)).toBe(true);
   });
 }
