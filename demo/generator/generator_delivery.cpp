@@ -99,7 +99,7 @@ void write_hosting_mandate(GeneratorYearPlan& year, const GeneratedProduct& prod
   terms.add_record_types(proto::MANDATE_TYPE_DELIVERY);
   terms.add_products(bytes_of(product.item.id));
   terms.set_currency("CNY");
-  terms.set_deal_limit_minor(product.price_minor * contract_default("/hosting/prices_max"));
+  terms.set_deal_limit_minor(contract_default("/hosting/limit_minor"));
   terms.set_total_limit_minor(terms.deal_limit_minor());
   terms.set_to_s(ledger::end_of_day_after(year.diary.now_s(), contract_default("/certificate_days")));
   year.diary.write(4, body, {&product.item.applicant->cdo(), &product.exchange->cdo()});

@@ -96,12 +96,16 @@ void policy_task(Execution& execution, const proto::PolicyState& stored, TaskLis
   const proto::PolicyState state = current_policy(execution, stored);
   list.fields = canonical_text(state);
   if (!state.has_pending()) return;
-  list.add(
-      {.action = "review_policy",
-       .actors = {list.key.substr(list.key.find('/') + 1)},
-       .due_ms = ledger_ms(state.pending_from_s()),
-       .otherwise = "policy_applies",
-       .optional = state.current().approval_rules().empty()});  // the first policy can remove no safeguard
+  const proto::PolicyTerms &current = state.current(), &pending = state.pending();
+  const bool removes_nothing = current.approval_rules().empty() &&
+                               (!current.registered_payouts_only() || pending.registered_payouts_only());
+  // Joining on a site only limits payouts to registered accounts, which nobody needs to review.
+  if (removes_nothing && pending.approval_rules().empty()) return;
+  list.add({.action = "review_policy",
+            .actors = {list.key.substr(list.key.find('/') + 1)},
+            .due_ms = ledger_ms(state.pending_from_s()),
+            .otherwise = "policy_applies",
+            .optional = removes_nothing});
 }
 
 constexpr RecordType kPolicyRecords[] = {

@@ -9,6 +9,7 @@
 #include "ledger/format/organisation_profile.h"
 #include "ledger/format/signing.h"
 #include "ledger/members/identity.h"
+#include "ledger/values/object_id.h"
 #include "ledger/values/organisation_code.h"
 #include "services/portal/token.h"
 
@@ -141,6 +142,12 @@ Result<ApplicationForm> parse_application(const Call& call, const boost::json::o
   if (member_of(body, "replaces") != nullptr) {
     CIRCULA_TRY(check_hex(text_at(body, "replaces"), 32, "replaces"));
     form.details["replaces"] = text_at(body, "replaces");
+  }
+  CIRCULA_TRY(const auto listing, text_of(body, "listing", 64, Text::kOptional));
+  if (!listing.empty()) {
+    if (!ledger::parse_object_id(ledger::ObjectKind::kListing, listing))
+      return error(Code::E_REQUEST, "expected the full id of a listing", "listing");
+    form.details["listing"] = listing;
   }
   if (form.kind == "join") {
     CIRCULA_TRY(form.details["profile"], parse_profile(body));

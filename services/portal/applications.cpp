@@ -143,7 +143,7 @@ Result<Application> save_application(Site& site, Sql& sql, const std::string& id
 
 Answer post_application(const Call& call) {
   CIRCULA_TRY(const auto body, call.body({"kind", "oid", "keys", "replaces", "profile", "licence", "contact",
-                                          "language", "account", "tokens"},
+                                          "language", "account", "tokens", "listing"},
                                          kLicenceBytesMax / 2 * 3));
   CIRCULA_TRY(auto form, parse_application(call, body));
   CIRCULA_TRY(check_applicant(call, form));

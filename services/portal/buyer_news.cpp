@@ -7,6 +7,7 @@
 #include "ledger/trade/contract.h"
 #include "node/runtime/event_log.h"
 #include "services/portal/notices.h"
+#include "services/portal/saved_sales.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -91,6 +92,7 @@ Result<bool> announce_news(Site& site, Nodes& nodes) {
       api::as<api::Changes>(nodes.get(fmt::format("/v1/changes?after={}&limit={}", position, kNewsPage))));
   const std::string after = std::to_string(page.after());
   if (!page.has_after() || after == position) return false;
+  CIRCULA_TRY(review_saved_sales(site, nodes, page));
   News news;
   for (const api::Change& change : page.changes()) {
     auto added = add_news(nodes, change, news);

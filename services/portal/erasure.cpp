@@ -71,6 +71,7 @@ int erase_account(Sql& sql, const std::string& address) {
     rows += sql.run("DELETE FROM accounts WHERE id = ?", id);
     rows += erase_application(sql, id);
   }
+  rows += sql.run("DELETE FROM visitor_enquiries WHERE mail = ?", mail);
   return rows + erase_site_mail(sql, mail);
 }
 
@@ -86,7 +87,8 @@ int erase_organisation(Sql& sql, const std::string& oid) {
   for (const char* statement :
        {"DELETE FROM key_names WHERE oid = ?", "DELETE FROM recipients WHERE party = ?",
         "DELETE FROM listed_threads WHERE party = ?", "DELETE FROM invoice_details WHERE oid = ?",
-        "DELETE FROM lost_records WHERE oid = ?", "DELETE FROM asked WHERE asker = ?"})
+        "DELETE FROM lost_records WHERE oid = ?", "DELETE FROM asked WHERE asker = ?",
+        "DELETE FROM saved_sales WHERE oid = ?", "DELETE FROM visitor_enquiries WHERE recipient = ?"})
     rows += sql.run(statement, oid);
   sql.run("DELETE FROM recipients WHERE party = ?", owner_of_removed_channels(oid));
   sql.run("INSERT OR IGNORE INTO erasing SELECT owner, digest, owner FROM uploads WHERE owner = ?", oid);

@@ -15,9 +15,10 @@ int erase_document(Sql& sql, const std::string& digest);
 int erase_thread(Sql& sql, const std::string& id);
 // With its thread, licence and contact, and its site account unless that is approved.
 int erase_application(Sql& sql, const std::string& id);
-// The site accounts of a mail address, with their devices, applications, key names and mail channels.
+// The site accounts of a mail address, with their devices, applications, key names and mail channels, and its enquiries.
 int erase_account(Sql& sql, const std::string& address);
-// Its messages, applications, site accounts, key names, invoice details and preferences, without its uploads.
+// Its messages, applications, site accounts, key names, invoice details, saved sales, visitors' enquiries and preferences,
+// without its uploads.
 int erase_organisation(Sql& sql, const std::string& oid);
 
 struct Erasure {

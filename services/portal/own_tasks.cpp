@@ -50,6 +50,33 @@ void add_receipts(Sql& sql, const Site& site, const std::string& oid, OwnTasks& 
                      {{"by", text_in(row, "oid")}}});
 }
 
+void add_saved_sales(Sql& sql, const std::string& oid, OwnTasks& found) {
+  // A task only views its action.
+  static constexpr std::string_view kSteps[] = {"sell_product", "sell_assessment", "sell_listing"};
+  for (const std::string_view action : kSteps) {
+    for (auto row = sql.query("SELECT title, since_ms FROM saved_sales WHERE oid = ? AND action = ?", oid,
+                              std::string(action));
+         row.executeStep();)
+      found.push_back({action == kSteps[0] ? "asset" : "product",
+                       text_in(row, "title"),
+                       {.action = action, .actors = {oid}, .since_s = number_in(row, "since_ms") / 1000}});
+  }
+}
+
+void add_visitors(Sql& sql, const Site& site, const std::string& oid, OwnTasks& found) {
+  for (auto row =
+           sql.query("SELECT id, product, name, created_ms FROM visitor_enquiries WHERE recipient = ?", oid);
+       row.executeStep();) {
+    OwnTask one{"enquiry",
+                text_in(row, "id"),
+                {.action = "answer_visitor", .actors = {oid}, .since_s = number_in(row, "created_ms") / 1000},
+                {{"name", text_in(row, "name")}, {"portal", site.oid}}};
+    if (const std::string product = text_in(row, "product"); !product.empty())
+      one.fields["product"] = product;
+    found.push_back(std::move(one));
+  }
+}
+
 // An enquiry waits until its first reply, and an offer until it is accepted or replaced. Only the assessor can read all its
 // reports, so a request for one has the `height` from which a report answers it.
 void add_threads(Sql& sql, const Site& site, const std::string& oid, bool is_assessor, OwnTasks& found) {
@@ -171,6 +198,8 @@ Result<OwnTasks> own_tasks_of(Site& site, const std::string& oid, bool is_assess
     add_applications(sql, oid, found);
     add_receipts(sql, site, oid, found);
     add_asked(sql, oid, found);
+    add_saved_sales(sql, oid, found);
+    add_visitors(sql, site, oid, found);
     add_threads(sql, site, oid, is_assessor, found);
     return {};
   }));

@@ -99,6 +99,17 @@ CREATE TABLE IF NOT EXISTS refused_notices (
   retry_ms INTEGER NOT NULL) STRICT;
 
 CREATE TABLE IF NOT EXISTS invoice_details (oid TEXT PRIMARY KEY, details TEXT NOT NULL) STRICT, WITHOUT ROWID;
+-- The unsigned parts of sellers' applications. `action` is the seller's task, or empty, and `bytes` counts towards its limit.
+CREATE TABLE IF NOT EXISTS saved_sales (
+  title TEXT NOT NULL, oid TEXT NOT NULL, action TEXT NOT NULL, since_ms INTEGER NOT NULL, saved_ms INTEGER NOT NULL,
+  bytes INTEGER NOT NULL, entries TEXT NOT NULL, PRIMARY KEY (title, oid)) STRICT;
+CREATE INDEX IF NOT EXISTS sales_of_seller ON saved_sales (oid);
+CREATE INDEX IF NOT EXISTS sales_by_time ON saved_sales (saved_ms);
+CREATE TABLE IF NOT EXISTS visitor_enquiries (
+  id TEXT PRIMARY KEY, recipient TEXT NOT NULL, product TEXT NOT NULL, created_ms INTEGER NOT NULL,
+  mail TEXT NOT NULL, name TEXT NOT NULL, text TEXT NOT NULL) STRICT;
+CREATE INDEX IF NOT EXISTS enquiries_of_recipient ON visitor_enquiries (recipient);
+CREATE INDEX IF NOT EXISTS enquiries_by_time ON visitor_enquiries (created_ms);
 -- The position in the change feed up to which buyers have been notified.
 CREATE TABLE IF NOT EXISTS feed AS SELECT 'latest' AS position;
 

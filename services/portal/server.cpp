@@ -25,8 +25,10 @@
 #include "services/portal/own_tasks.h"
 #include "services/portal/postman.h"
 #include "services/portal/preferences.h"
+#include "services/portal/saved_sales.h"
 #include "services/portal/threads.h"
 #include "services/portal/uploads.h"
+#include "services/portal/visitor_enquiries.h"
 #include "services/portal/watcher.h"
 #include "services/portal/web_pages.h"
 
@@ -83,8 +85,9 @@ class Server {
 
   Result<void> listen(std::vector<node::Route> table, const std::string& policy_path) {
     node::HttpOptions options = portal_http_options(site_, bodies_);
-    std::vector groups{&document_routes, &thread_routes,      &application_routes, &preference_routes,
-                       &invoice_routes,  &lost_record_routes, &own_task_routes};
+    std::vector groups{&document_routes,   &thread_routes,     &application_routes,
+                       &preference_routes, &invoice_routes,    &lost_record_routes,
+                       &own_task_routes,   &saved_sale_routes, &visitor_enquiry_routes};
     if (site_.config.has_site) {
       groups.push_back(&account_routes);
       CIRCULA_TRY(add_web_pages(options, site_.config, policy_path));

@@ -58,8 +58,7 @@ std::string task_text(const boost::json::object& label, api::Task task, bool is_
         "\n" + tr("One party drafts it, normally the seller. The others then receive a signature request.");
   if (task.action() == "accept") text += "\n" + tr("Download or try the data first, and check it.");
   if (task.action() == "review_policy")
-    text += "\n" + tr("If you agree with the change, no action is needed. Joining on a site causes one, "
-                      "which protects your payouts.");
+    text += "\n" + tr("If you agree with the change, no action is needed.");
   const std::uint64_t due_ms = task.due_ms();
   if (due_ms == 0) return text;
   const std::string otherwise = task.otherwise();

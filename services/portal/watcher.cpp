@@ -17,6 +17,8 @@
 #include "services/portal/mailed_codes.h"
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
+#include "services/portal/saved_sales.h"
+#include "services/portal/visitor_enquiries.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -97,6 +99,8 @@ void Watcher::maintain_store() {
     forget_expired_codes(sql);
     forget_unused_devices(sql);
     forget_old_attempts(sql);
+    forget_old_sales(sql);
+    forget_old_enquiries(sql);
     return {};
   });
   // Members can still read from a full disk.

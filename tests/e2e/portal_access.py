@@ -84,6 +84,12 @@ POST /v1/lost-records/{record}                          P  R  -  P  P  P  P  P  
 GET /v1/members-without-account                         P  P  +  P  P  P  P  P  P  S  S  S  S
 GET /v1/tasks                                           -  -  +  -  -  -  -  -  -  S  S  S  S
 POST /v1/tasks                                          -  R  -  -  -  -  -  -  R  S  S  S  S
+GET /v1/saved-sales/{title}                             +  +  -  -  -  -  -  -  -  S  S  S  S
+POST /v1/saved-sales/{title}                            -  R  -  -  -  -  -  -  R  S  S  S  S
+DELETE /v1/saved-sales/{title}                          -  R  -  -  -  -  -  -  R  S  S  S  S
+POST /v1/enquiries                                      S  S  S  S  S  S  S  S  S  S  S  S  S
+GET /v1/enquiries/{id}                                  +  +  P  P  P  P  P  P  P  S  S  S  S
+DELETE /v1/enquiries/{id}                               -  R  P  P  P  P  P  P  R  S  S  S  S
 GET /v1/applications                                    -  -  +  -  -  -  -  -  -  S  S  S  S
 GET /v1/applications/{id}                               P  P  +  P  P  P  P  P  P  S  S  S  +
 POST /v1/applications/{id}/refusal                      P  R  +  P  P  P  P  P  R  S  S  S  S
@@ -194,8 +200,18 @@ class Access(PortalTest):
         buyer.post("/v1/invoice-details", details).json
         lost = "ab" * 32
         self.portal.sql(f"INSERT INTO lost_records VALUES ('{lost}', '{seller.oid('buyer')}', 1, 1, 1, '', 'Receipt')")
+        sale, visitor = f"/v1/saved-sales/{self.offer.product}", f"/v1/enquiries/{lost}"
+        buyer.post(sale, b"Unsigned price")
+        row = lost, seller.oid("buyer"), "", 2**62, "li@visitor.example", "Li", "Rivers"
+        self.portal.sql(f"INSERT INTO visitor_enquiries VALUES {row}")
 
         requests = {
+            "GET /v1/saved-sales/{title}": get(sale, "Unsigned price"),
+            "POST /v1/saved-sales/{title}": post(sale, b"{}", "Unsigned price"),
+            "DELETE /v1/saved-sales/{title}": Request(lambda caller: caller.ask("DELETE", sale), "Unsigned price"),
+            "POST /v1/enquiries": post("/v1/enquiries", {"device": lost, "name": "Li", "text": "Rivers"}, "Rivers"),
+            "GET /v1/enquiries/{id}": get(visitor, "Rivers"),
+            "DELETE /v1/enquiries/{id}": Request(lambda caller: caller.ask("DELETE", visitor), "Rivers"),
             "GET /v1/portal": get("/v1/portal", seller.chain_id),
             "GET /circula.html": get("/circula.html", "<html"),
             "GET /": get("/", f"#/join/{seller.oid('exchange-a')}"),

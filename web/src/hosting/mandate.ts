@@ -12,15 +12,19 @@ interface Seller {
   readonly nowMs: number;
 }
 
-/** A delivery uses up none of the total, so the limits only have to exceed any one price. */
-const limitMinor = "100000000000";
-const termDays = 3653;
+/** A delivery uses up none of the total, so the limits only have to exceed any one order, also after a rise in price. */
+const limitFor = (priceMinor: bigint) => {
+  const { limit_minor, prices_max } = standard.hosting;
+  const multiple = priceMinor * BigInt(prices_max);
+  return String(multiple > limit_minor ? multiple : limit_minor);
+};
 
 export const deliveryMandate = (
   { exchange }: Host,
   { oid, nowMs }: Seller,
   product: string,
   currency = standard.currency,
+  priceMinor = 0n,
 ): NewRecord => ({
   body: "Delegate",
   signers: [exchange],
@@ -31,9 +35,9 @@ export const deliveryMandate = (
       record_types: ["delivery"],
       products: [product],
       currency,
-      deal_limit_minor: limitMinor,
-      total_limit_minor: limitMinor,
-      to_s: String(endOfDayAfter(nowMs, termDays)),
+      deal_limit_minor: limitFor(priceMinor),
+      total_limit_minor: limitFor(priceMinor),
+      to_s: String(endOfDayAfter(nowMs, standard.certificate_days)),
     },
   },
 });

@@ -51,7 +51,7 @@ export const words = inBothLanguages(
     withListing: "Your confirmation also signs and publishes this data",
     publishing: "Publishing the revision…",
     mandateScope:
-      "The mandate lets the exchange record deliveries of this product, and nothing else. That affects money: a delivery that it records is accepted by silence and then settled, and abandoning one refunds the buyer and ends your right to dispute. It covers every sale of the product, at any exchange. You can revoke it at any time, and withdrawing the listing leads you there.",
+      "The mandate lets the exchange record deliveries of this product, and nothing else. That affects money: a delivery that it records is accepted by silence and then settled, and abandoning one refunds the buyer and ends your right to dispute. It covers the product's sales at any exchange, for 3 years. Its limit is the largest order that it covers, and not money to spend. You can revoke it at any time, and withdrawing the listing leads you there.",
     noMandate: "The exchange cannot deliver this product",
     noMandateWhy: "It needs a mandate for deliveries, which you and the exchange sign.",
     grant: "Grant mandate",
@@ -139,7 +139,7 @@ export const words = inBothLanguages(
     withListing: "确认后将同时签署并发布以下数据",
     publishing: "正在发布修订版…",
     mandateScope:
-      "该授权委托仅允许交易机构记录此产品的交付，但交付关系到资金：其记录的交付在买方未表态时视为验收并随后结算；放弃交付则会向买方退款，您也不能再提起争议。委托适用于该产品在任何交易机构的每笔销售。您可随时撤销；摘牌后系统会引导您撤销。",
+      "该授权委托仅允许交易机构记录此产品的交付，但交付关系到资金：其记录的交付在买方未表态时视为验收并随后结算；放弃交付则会向买方退款，您也不能再提起争议。委托适用于该产品在任何交易机构的销售，为期 3 年。其限额是可交付的最大订单金额，并非可动用的资金。您可随时撤销；摘牌后系统会引导您撤销。",
     noMandate: "交易机构尚不能交付此产品",
     noMandateWhy: "须由您与交易机构共同签署交付的授权委托。",
     grant: "授权交付",

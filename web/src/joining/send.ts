@@ -7,6 +7,7 @@ import { isSite, pinnedChainId } from "../connection.ts";
 import { bytesOf } from "../draft/context.ts";
 import type { NewKey } from "../identity/keys.ts";
 import { language } from "../language.ts";
+import { chosenListing } from "../portal/chosen_listing.ts";
 import { askPortal, fetchFromPortal, type Portal } from "../portal/client.ts";
 import type { NewApplication } from "../portal/types.ts";
 import type { Application } from "./application.ts";
@@ -23,6 +24,7 @@ export async function sendApplication(
   const { seed } = keys[0] as NewKey;
   const chainId = bytesOf(pinnedChainId() ?? (await ask<Status>("/v1/status")).chain_id);
   const licence = kind !== "key" && (entries.licence ?? (await storedLicence(portal, seed, previous)));
+  const listing = kind === "join" && (previous?.listing ?? chosenListing());
   const json: NewApplication = {
     kind,
     oid,
@@ -35,6 +37,7 @@ export async function sendApplication(
     })),
     ...(kind === "key" && replaces && { replaces }),
     ...(kind === "join" && { profile: { name, region, industry, kinds } }),
+    ...(listing && { listing }),
     ...(licence && {
       licence: {
         name: licence.name,

@@ -2,6 +2,7 @@ import { signInLink, to } from "../address.ts";
 import { Button } from "../components/Button.tsx";
 import { Section } from "../components/Layout.tsx";
 import { words } from "../components/words.ts";
+import { isSite } from "../connection.ts";
 import { useHasPortal } from "../documents/with_portal.tsx";
 import { ThreadPanel } from "./ThreadPanel.tsx";
 
@@ -14,11 +15,19 @@ interface Props {
   readonly title: string;
 }
 
+/** The site takes a visitor's enquiry about anything but a catalogue entry, which is for departments. */
+const takesVisitors = (about: string) => isSite && !about.startsWith("en-");
+const visitorsLink = (about: string) =>
+  takesVisitors(about) ? to("messages", "visitor", about) : signInLink();
+
 export function Enquiry({ about, reader, recipients, title }: Props) {
   if (!useHasPortal()) return null;
   if (!reader)
     return (
-      <Section title={title} actions={<Button href={signInLink()}>{words().signIn}</Button>}>
+      <Section
+        title={title}
+        actions={<Button href={visitorsLink(about)}>{takesVisitors(about) ? title : words().signIn}</Button>}
+      >
         {null}
       </Section>
     );
@@ -28,5 +37,5 @@ export function Enquiry({ about, reader, recipients, title }: Props) {
 /** Opens the same thread on its own page. */
 export function EnquiryButton({ about, reader, recipients, title }: Props) {
   if (!useHasPortal() || (reader && recipients.includes(reader))) return null;
-  return <Button href={reader ? to("messages", `${about}.${reader}`) : signInLink()}>{title}</Button>;
+  return <Button href={reader ? to("messages", `${about}.${reader}`) : visitorsLink(about)}>{title}</Button>;
 }

@@ -26,7 +26,7 @@ export function contactRows({ contact: { phone, email, address } }: Portal) {
   ] as const;
 }
 
-function MailLink({ address }: { address: string }) {
+export function MailLink({ address }: { address: string }) {
   return <UserText text={address} href={`mailto:${address.split("@").map(encodeURIComponent).join("@")}`} />;
 }
 

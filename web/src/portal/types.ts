@@ -95,6 +95,8 @@ export interface NewApplication {
   readonly oid: string;
   readonly keys: readonly Readonly<Record<"public_key" | "usage" | "name" | "possession", string>>[];
   readonly replaces?: string;
+  /** Where the applicant continues after joining. */
+  readonly listing?: string;
   readonly profile?: {
     readonly name: string;
     readonly region: string;

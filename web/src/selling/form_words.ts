@@ -12,7 +12,7 @@ export const words = inBothLanguages(
     },
     registerOnly: "Register only, and decide on selling later",
     signedLater:
-      "You now sign only the first registration, which becomes public. The other entries and documents stay in this browser, even after you sign out, and you can change them before you sign them.",
+      "You now sign only the first registration, which becomes public. The other entries and documents are saved in this browser and at any portal of your exchange, which can read them. Confidential shares stay in this browser. You can change everything before you sign it.",
     cannotSave:
       "This browser cannot save the later parts of the application. You will have to enter them again.",
     holdersOnly: "Only a holder of the right to operate can take this step.",
@@ -140,7 +140,7 @@ export const words = inBothLanguages(
     },
     registerOnly: "仅办理登记，暂不出售",
     signedLater:
-      "本次仅签署当前的登记申请，申请信息将公开。其余内容和文件保存在本浏览器中，退出登录后仍保留，签署前均可修改。",
+      "本次仅签署当前的登记申请，申请信息将公开。其余内容和文件保存在本浏览器中；交易机构设有门户的，也会存入门户，交易机构可以读取。保密的分成比例只保存在本浏览器中。所有内容在签署前均可修改。",
     cannotSave: "本浏览器无法保存申请的后续内容，届时须重新填写。",
     holdersOnly: "此步骤须由数据经营权的权利人办理。",
 

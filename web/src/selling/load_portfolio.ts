@@ -8,11 +8,10 @@ import {
   type Title,
   titlesPath,
 } from "../ledger/holdings.ts";
-import { loadProgress, loadSeller, type Progress, type Seller } from "./progress.ts";
-import { savedKey, savedKeys } from "./saved.ts";
-
-/** To do looks at this many of the newest assets and products each. "My data" and "My products" show every next step. */
-const promptedMax = 50;
+import { portalFor } from "../portal/client.ts";
+import { copyToPortal } from "./portal_copy.ts";
+import { loadProgress, loadSeller, type Seller } from "./progress.ts";
+import { keyOfTitle, loadSaved, savedKeys } from "./saved.ts";
 
 const isPending = ({ status }: Title) => status === "applied" || status === "notice";
 const awaitsListing = ({ id, status, fields }: Title) =>
@@ -25,20 +24,27 @@ export const canAdvance = (title: HeldTitle) => Boolean(rightOf(title, isProduct
 export const loadSteps = (seller: Seller, titles: readonly Title[], signal: AbortSignal) =>
   loadProgress(seller, titles, signal, { tasks: isPending, agreement: awaitsListing });
 
-/** The applications that the seller can advance. Selling is not a duty, so the node reports no task for it. */
-export async function loadDue(holder: string, signal: AbortSignal): Promise<Progress[]> {
-  const keys = await savedKeys();
+/**
+ * Copies the applications that only this browser has: those of release 0.5.0, of an outage of the portal, or of a draft
+ * that was submitted elsewhere. It looks at the 50 newest assets and products each. True if it has copied any.
+ */
+export async function copyRemaining(holder: string, signal: AbortSignal): Promise<boolean> {
+  const keys: string[] = [];
+  for (const key of (await savedKeys()).map(String))
+    if (key.includes(`/${holder}/`) && !(await loadSaved(key))?.copy) keys.push(key);
+  if (keys.length === 0 || !(await portalFor())) return false;
   const newest = (kind: string) =>
-    ask<{ subjects: ListedTitle[] }>(`${titlesPath({ holder, kind })}&limit=${promptedMax}`, { signal });
-  const pages = await Promise.all((keys.length > 0 ? ["asset", "product"] : ["product"]).map(newest));
-  const held = pages.flatMap(({ subjects }) => subjects.map(asHeld)).filter(canAdvance);
-  const unsold = held.filter((title) => !isProduct(title.id) || awaitsListing(title));
-  if (unsold.length === 0) return [];
-  const seller = await loadSeller(holder, signal);
-  const begun = unsold.filter(
-    ({ id, fields }) => isProduct(id) || keys.includes(savedKey(seller, fields.description)),
-  );
-  return (await loadSteps(seller, begun, signal)).filter(
-    ({ turn }) => turn === "seller" || turn === "assessor",
-  );
+    ask<{ subjects: ListedTitle[] }>(`${titlesPath({ holder, kind })}&limit=50`, { signal });
+  const [seller, ...pages] = await Promise.all([
+    loadSeller(holder, signal),
+    newest("asset"),
+    newest("product"),
+  ]);
+  let hasCopied = false;
+  for (const title of pages.flatMap(({ subjects }) => subjects.map(asHeld))) {
+    if (!keys.some((key) => key.endsWith(`/${title.name}`))) continue;
+    const key = await keyOfTitle(seller, title, signal);
+    if (keys.includes(key) && (await copyToPortal(seller, key, title.id))) hasCopied = true;
+  }
+  return hasCopied;
 }

@@ -1,7 +1,10 @@
-// The parts of an application that are signed later. They stay in this browser, because a portal's operator could read them.
+// The parts of an application that are signed later. This browser has all of them; portal_copy.ts serves other devices.
+import type { Shape } from "circula";
 import type { Audience } from "../documents/fields.ts";
 import type { Values } from "../forms/model.ts";
 import type { Uploaded } from "../hosting/Upload.tsx";
+import { isProduct, type Title } from "../ledger/holdings.ts";
+import { subjectFields } from "../ledger/queries.ts";
 import type { Seller } from "./progress.ts";
 
 export type PartName = "data" | "basis" | "product" | "assessment" | "listing" | "split";
@@ -11,6 +14,8 @@ export interface Saved {
   readonly entries: Entries;
   readonly audiences: ReadonlyMap<File, Audience | undefined>;
   readonly uploaded?: Uploaded | undefined;
+  /** The digest of the portal's copy. Absent until the portal has one. */
+  readonly copy?: string;
 }
 
 type Digest = { readonly digest?: string };
@@ -24,6 +29,13 @@ export interface Description {
 /** Unlike the title's id, this is known before signing, so it also works for a draft that is submitted elsewhere. */
 export const savedKey = ({ chainId, oid }: Seller, { title, content, process }: Description = {}) =>
   [chainId, oid, (content ?? process)?.digest, title].join("/");
+
+export async function keyOfTitle(seller: Seller, { id, fields }: Title, signal: AbortSignal) {
+  const registered = isProduct(id)
+    ? await subjectFields<Shape<"ProductVersionState">>(`product/${id}/1`, signal)
+    : fields;
+  return savedKey(seller, registered?.description);
+}
 
 function transact<Result>(mode: IDBTransactionMode, act: (store: IDBObjectStore) => IDBRequest<Result>) {
   return new Promise<IDBDatabase>((resolve, reject) => {

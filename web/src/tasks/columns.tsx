@@ -103,7 +103,8 @@ export function taskColumns(tasks: readonly Task[], nowMs: number): [Column<Task
   ];
 }
 
-const applicantOf = ({ kind, fields }: Task) => (kind === "application" ? fields.name : undefined);
+const applicantOf = ({ kind, fields }: Task) =>
+  kind === "application" || kind === "enquiry" ? fields.name : undefined;
 const titleOf = (task: Task) => task.title;
 const partyOf = (task: Task) => task.party;
 const amountOf = (task: Task) => task.amountMinor;

@@ -16,7 +16,7 @@ import { isRoutine, screenOf } from "./waits.ts";
 
 type TaskFields = CommonFields & {
   readonly regulator?: string;
-  /** Of an applicant. */
+  /** Of an applicant or a visitor. */
   readonly name?: string;
   readonly seize?: Shape<"RegSeize">;
   readonly payments?: readonly Shape<"CyclePayment">[];
@@ -41,8 +41,6 @@ export interface Task extends TaskSubject<TaskFields> {
   readonly requested?: readonly LedgerRecord[] | undefined;
   /** The page of work that has no task form. */
   readonly href?: string | undefined;
-  /** A signature request that this work also answers. */
-  readonly includes?: string | undefined;
 }
 
 export interface Queue {

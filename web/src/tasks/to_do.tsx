@@ -3,10 +3,11 @@ import { useEffect, useLayoutEffect } from "preact/hooks";
 import type { Who } from "../api_types.ts";
 import { changeNotifier } from "../changes.ts";
 import { Badge } from "../components/Badge.tsx";
+import { imported } from "../components/lazy.tsx";
 import { type Loaded, useLoaded } from "../loaded.ts";
+import { memberLinks } from "../navigation.ts";
 import { loadPortalTasks } from "./portal_tasks.ts";
 import { loadQueue, refresh } from "./queue.ts";
-import { loadSales } from "./sales.ts";
 import { isActionable, type Queue, type Task } from "./task.ts";
 
 export interface ToDoQueue extends Queue {
@@ -18,38 +19,40 @@ export interface ToDoQueue extends Queue {
 
 const { notify, useChanges } = changeNotifier();
 const counts = new Map<string, number>();
-const slowMs = 60_000;
 const changeEvents = ["circula-submitted", "circula-deal-changed"];
 /** The parts of the page that load the list. */
 let lists = 0;
+
+/** The portal has a task only for the applications that it knows. Their own pages report a failure. */
+async function copySales(who: Who, signal: AbortSignal): Promise<true | undefined> {
+  if (!memberLinks(who).includes("products")) return undefined;
+  const { copyRemaining } = await imported(import("../selling/load_portfolio.ts"));
+  return (await copyRemaining(who.oid, signal)) || undefined;
+}
 
 /** The sources load separately, so that a portal's outage does not delay the ledger's tasks. */
 function useSources(who: Who, everyMs: number): Loaded<ToDoQueue> {
   const options = { everyMs, on: changeEvents };
   const { oid } = who;
   const queue = useLoaded((signal) => loadQueue(oid, signal), [oid], options);
-  const portal = useLoaded((signal) => loadPortalTasks(oid, signal), [oid], options);
-  const sales = useLoaded((signal) => loadSales(who, signal), [oid], { ...options, everyMs: slowMs });
-  const others = [
-    ...(portal.value?.filter(({ next }) => next.actors.includes(oid)) ?? []),
-    ...(sales.value ?? []),
-  ];
+  const { value: hasCopied } = useLoaded((signal) => copySales(who, signal), [oid]);
+  const portal = useLoaded((signal) => loadPortalTasks(oid, signal), [oid, hasCopied], options);
+  const others = portal.value?.filter(({ next }) => next.actors.includes(oid)) ?? [];
   const awaited = portal.value?.filter(({ next }) => next.waiting.includes(oid)) ?? [];
-  const isListed = (task: Task) => isActionable(task) && !others.some(({ includes }) => includes === task.id);
   const value = queue.value && {
     ...queue.value,
     awaited,
-    toDo: [...queue.value.tasks.filter(isListed), ...others],
+    toDo: [...queue.value.tasks.filter(isActionable), ...others],
   };
   useEffect(() => {
     if (!value) return;
     counts.set(oid, value.toDo.length);
     notify();
-  }, [queue.value, portal.value, sales.value]);
+  }, [queue.value, portal.value]);
   const again = () => {
-    for (const source of [queue, portal, sales]) source.again();
+    for (const source of [queue, portal]) source.again();
   };
-  return { ...queue, value, again, problem: queue.problem ?? portal.problem ?? sales.problem };
+  return { ...queue, value, again, problem: queue.problem ?? portal.problem };
 }
 
 export function useToDo(who: Who): Loaded<ToDoQueue> {

@@ -5,9 +5,6 @@ export const words = inBothLanguages(
     views: { own: "For us", waiting: "Waiting for others", finished: "Finished requests" },
     otherActions: {
       listing_changes: "Approve listing changes",
-      sell_product: "Register the product",
-      sell_assessment: "Get a compliance assessment",
-      sell_listing: "List the product",
     },
     actor: "Assigned to",
     type: "Task type",
@@ -62,9 +59,6 @@ export const words = inBothLanguages(
     views: { own: "待我方办理", waiting: "等待他方", finished: "已办结会签" },
     otherActions: {
       listing_changes: "审批挂牌变更",
-      sell_product: "登记产品",
-      sell_assessment: "委托合规评估",
-      sell_listing: "挂牌",
     },
     actor: "办理方",
     type: "事项类型",

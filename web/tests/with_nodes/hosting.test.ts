@@ -203,7 +203,7 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
   test("one confirmation signs the listing, the mandate and revision 1, and the exchange approves once", async () => {
     market.certify(asset);
     product = market.certify(await continueSelling(seller));
-    await continueSelling(seller, async () => {
+    await continueSelling(seller, "tasks", async () => {
       await shows(seller, "确认后将同时签署并发布");
       await seller.locator(".draft .confirmation").waitFor();
       await inspect(seller, "listing");

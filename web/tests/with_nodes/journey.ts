@@ -67,9 +67,9 @@ async function journey({ locale, data, name, settled }: Words): Promise<void> {
     await addPayee(provider, market.oid("vendor-b"), 30);
   });
   await certify();
-  await continueSelling(provider);
+  await continueSelling(provider, "data");
   await certify();
-  await continueSelling(provider);
+  await continueSelling(provider, "products");
 
   await openFromInbox(partner);
   await partner.locator(".draft").getByText(name).first().waitFor();

@@ -5,10 +5,11 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { program, type Rehearsal, rehearse } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, closePages, slowMachineMs, startBrowser } from "../browser.ts";
-import { type Effort, measureEffort } from "./effort.ts";
+import { type Effort, measureEffort, measureFromNow } from "./effort.ts";
 import { newPerson, type PersonOptions, reloadApp, submitKeys } from "./people.ts";
 import { startPortal } from "./portal.ts";
 import {
+  addPayee,
   applyToSell,
   continueSelling,
   fillOffer,
@@ -21,6 +22,8 @@ import {
 } from "./selling.ts";
 import { confirm, signFromInbox } from "./signing.ts";
 import { attach, completeTask, openPage } from "./tasks.ts";
+
+const { CIRCULA_SCREENSHOTS: screenshots } = process.env;
 
 describe.skipIf(!program || !chromiumPath)(
   "selling (needs chromium and CIRCULA_BIN)",
@@ -138,7 +141,7 @@ describe.skipIf(!program || !chromiumPath)(
         await seller.getByLabel("Terms", { exact: true }).fill("Internal use.\nNo resale.");
         expect(await barriers(seller)).toEqual([]);
       });
-      await shows(seller, "saved in this browser");
+      await shows(seller, "saved at the exchange's portal");
       await register();
       const product = await continueSelling(seller);
       await shows(seller, /Your request has been sent to.*assessor/);
@@ -154,8 +157,7 @@ describe.skipIf(!program || !chromiumPath)(
       await shows(seller, "You sign it together with the listing");
       await register();
       await openPage(seller, "#/tasks");
-      await seller.getByRole("link", { name: "List the product" }).waitFor();
-      expect(await seller.locator("main tbody tr").count(), "the report has no row of its own").toBe(1);
+      await seller.getByRole("link", { name: "Complete the compliance assessment" }).waitFor();
       await continueSelling(seller);
       await signFromInbox(exchange);
       await seller.getByRole("row", { name: /Roads.*1,000\.00/ }).waitFor();
@@ -173,7 +175,86 @@ describe.skipIf(!program || !chromiumPath)(
       expect(run("buyer", `show attestation/${product}/compliance/1`)).toContain("assessor");
     });
 
-    test("resumes after a sign-out, and asks again in another browser, from registration to withdrawal", async () => {
+    async function startWithPortal() {
+      start();
+      run("exchange-a", "key new portal --usage system");
+      run("exchange-a", "submit key add portal");
+      const portal = await startPortal(market);
+      onTestFinished(portal.stop);
+      return portal;
+    }
+
+    test("begins on one device and lists on others, which ask only for the confidential shares", async () => {
+      const portal = await startWithPortal();
+      const sent: string[] = [];
+      const { page: first } = await signIn("provider");
+      first.on("request", (one) => one.url().includes("/saved-sales/") && sent.push(one.postData() ?? ""));
+      const asset = await applyToSell(first, "Roads", async () => {
+        await fillProduct(first, "Traffic index");
+        await fillOffer(first, "1000");
+        await addPayee(first, market.oid("vendor-b"), 37);
+      });
+      await shows(first, "saved at the exchange's portal");
+      expect(sent.join()).toContain(market.oid("vendor-b"));
+      expect(sent.join()).not.toMatch(/"(37|63)\\"/);
+      certify(asset);
+      const product = certify(await continueSelling(first));
+      await first.context().close();
+
+      const { page: second } = await signIn("provider", { locale: "zh-CN" });
+      await second.setViewportSize({ width: 390, height: 800 });
+      await portal.stop();
+      await openPage(second, `#/sell/${product}`);
+      await shows(second, "门户暂不可用，无法载入");
+      await portal.start();
+      await openPage(second, "#/tasks");
+      await follow(second, "挂牌");
+      await shows(second, "保密的分成比例只保存在当初填写的浏览器中");
+      const shares = second.getByLabel("份额", { exact: true });
+      expect(await shares.nth(1).inputValue()).toBe("");
+      const effort = await measureFromNow(second);
+      await shares.nth(0).fill("63");
+      await shares.nth(1).fill("37");
+      expect(await barriers(second)).toEqual([]);
+      if (screenshots)
+        await second.screenshot({ path: join(screenshots, "other-device.png"), fullPage: true });
+      await reviewAndSign(second);
+      await cosign(second, "vendor-b", "exchange-a");
+      await second.getByRole("row", { name: /Traffic index.*1,000\.00/ }).waitFor();
+      expect(effort).toMatchObject({ fields: 2, files: 0, signatures: 1 });
+      await follow(second, "Traffic index");
+      await second
+        .getByText("terms.txt")
+        .or(second.getByText("Terms", { exact: true }))
+        .first()
+        .waitFor();
+    });
+
+    test("hands an application that only its browser has to the portal, as after release 0.5.0", async () => {
+      await startWithPortal();
+      const { page: first } = await signIn("provider");
+      await first.route("**/v1/saved-sales/*", (route) => route.abort());
+      const asset = await applyToSell(first, "Roads", async () => {
+        await fillProduct(first, "Traffic index");
+        await fillOffer(first, "1000");
+      });
+      await shows(first, "saved in this browser only");
+      certify(asset);
+      await openPage(first, "#/products");
+      await first.unrouteAll();
+      await openPage(first, "#/tasks");
+      await first.getByRole("link", { name: "Register the product" }).waitFor();
+
+      const { page: second } = await signIn("provider");
+      await openPage(second, "#/tasks");
+      await follow(second, "Register the product");
+      await shows(second, "saved on another device");
+      expect(await second.getByLabel("Product name").inputValue()).toBe("Traffic index");
+      await second.getByRole("button", { name: "Discard the entries" }).click();
+      await shows(second, "There are no saved entries");
+    });
+
+    test("without a portal, resumes after a sign-out and asks again in another browser, from registration to withdrawal", async () => {
       start();
       const { page } = await signIn("provider");
       const asset = await applyToSell(page, "Roads", async () => {
@@ -202,15 +283,15 @@ describe.skipIf(!program || !chromiumPath)(
 
       const elsewhere = await signIn("provider");
       await elsewhere.go(`#/sell/${asset}`);
-      await shows(elsewhere.page, "This browser has no saved entries");
+      await shows(elsewhere.page, "There are no saved entries");
       expect(await elsewhere.page.getByLabel("Price per file").inputValue()).toBe("");
       await elsewhere.page.context().close();
 
       await submitKeys(page, [join(market.directory, "homes/provider/keys/cdo.pem")]);
       await page.waitForURL(({ hash }) => !hash.startsWith("#/sign-in"));
-      const product = await continueSelling(page);
+      const product = await continueSelling(page, "data");
       certify(product, "@provider=400000,@vendor-b=600000");
-      await continueSelling(page);
+      await continueSelling(page, "products");
       await shows(page, /vendor-b.* must sign by/);
       const exchange = await signIn("exchange-a");
       await exchange.go(`#/inbox/${await pendingRequest(page)}`);
@@ -350,7 +431,7 @@ describe.skipIf(!program || !chromiumPath)(
         await fillOffer(page, "500");
       });
       certify(asset);
-      certify(await continueSelling(page));
+      certify(await continueSelling(page, "data"));
       await resume(page, "products", "挂牌");
       const [download] = await Promise.all([
         page.waitForEvent("download"),

@@ -64,9 +64,13 @@ export async function applyToSell(page: Page, name: string, fill: More): Promise
   return createdId(page, "as");
 }
 
-/** Signs the next stage of a saved application, from the queue. Returns the id of the product. */
-export async function continueSelling(page: Page, beforeSigning?: More): Promise<string> {
-  await openPage(page, "#/tasks");
+/** Signs the next stage of a saved application. Only a portal puts it in the queue. Returns the id of the product. */
+export async function continueSelling(
+  page: Page,
+  from: "tasks" | "data" | "products" = "tasks",
+  beforeSigning?: More,
+): Promise<string> {
+  await openPage(page, `#/${from}`);
   await page.locator("main tbody a[href^='#/sell/']").last().click();
   await beforeSigning?.();
   await confirm(page);

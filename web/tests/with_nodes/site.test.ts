@@ -11,6 +11,7 @@ import members from "./site/members.ts";
 import oldBrowser from "./site/old_browser.ts";
 import released from "./site/released.ts";
 import shopping from "./site/shopping.ts";
+import visitor from "./site/visitor.ts";
 
 describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout: 3 * slowMachineMs }, () => {
   useDeployment();
@@ -18,6 +19,7 @@ describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout
   describe("journey with Ed25519 in English", () => journey("ed25519", "en-GB"));
   describe("account settings", account);
   describe("seller's application", application);
+  describe("visitor", visitor);
   describe("shopping", shopping); // while the exchange has only one key of each kind
   describe("existing members", members);
   describe("Chromium 102", oldBrowser);

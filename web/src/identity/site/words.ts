@@ -15,9 +15,9 @@ export const words = inBothLanguages(
       recovery:
         "You can keep trading. The exchange checks your business licence before a new code takes effect.",
     },
-    trust: "On this site, you trust the exchange with your signature",
+    trust: "The exchange looks after your signing keys",
     trustWhy:
-      "Your keys are stored here, encrypted with your password. But the exchange, or an intruder on its server, could alter this page, capture your password or recovery code, and sign in your name.",
+      "They are stored encrypted, and your password unlocks them for each signature. As with online banking, you rely on the operator to keep this site secure: anybody who controls it could sign in your name.",
     ownKeys: "Keep your own keys, and use the signing app",
     account: "Site account",
     noAccount: "No account yet?",
@@ -103,9 +103,9 @@ export const words = inBothLanguages(
       lost: "请设置新密码，再用恢复码确认，或请本机构管理员批准。您原有的 API 密钥将失效。",
       recovery: "日常交易不受影响。数据交易机构核验营业执照后，新的恢复码方可生效。",
     },
-    trust: "使用本网站，即信任数据交易机构不会冒用您的签名",
+    trust: "您的签名密钥由数据交易机构代为保管",
     trustWhy:
-      "您的密钥经密码加密后存放在本网站。但数据交易机构或入侵其服务器的人可以篡改页面，截获密码或恢复码，并以您的名义签署。",
+      "密钥加密存放，每次签署时凭您的密码解锁。与网上银行一样，您需要信赖运营方保障本网站的安全：控制本网站的人有可能以您的名义签署。",
     ownKeys: "自行保管密钥，使用签署应用",
     account: "网站账号",
     noAccount: "还没有账号？",

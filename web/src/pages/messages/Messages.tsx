@@ -1,8 +1,9 @@
-import { to } from "../../address.ts";
+import { type PageProps, to } from "../../address.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Badge } from "../../components/Badge.tsx";
 import { Banner } from "../../components/Banner.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Table } from "../../components/Table.tsx";
@@ -17,8 +18,14 @@ import { moment } from "../../time.ts";
 import { ThreadPage } from "./ThreadPage.tsx";
 import { Counterpart, kindOf, Subject } from "./Topic.tsx";
 
+const Visitor = lazy(() => import("./Visitor.tsx"));
+
 /** "#/messages" lists the reader's threads, and "#/messages/ID" opens one. */
-export default membersOnly(({ path: [id], query, who }) => {
+export default function Messages(props: PageProps) {
+  return props.path[0] === "visitor" ? <Visitor {...props} /> : <Threads {...props} />;
+}
+
+const Threads = membersOnly(({ path: [id], query, who }) => {
   if (useHasPortal() === false) return <PageHeader title={words().messages}>{words().noPortal}</PageHeader>;
   return id ? (
     <ThreadPage key={id} id={id} request={query.get("request")} reader={who.oid} />

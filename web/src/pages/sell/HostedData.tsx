@@ -10,16 +10,17 @@ import { deliveryMandate, mandateState } from "../../hosting/mandate.ts";
 import { Revisions } from "../../hosting/Revisions.tsx";
 import { words } from "../../hosting/words.ts";
 import { Organisation } from "../../ledger/NameLinks.tsx";
+import { isLive, loadOffers } from "../../ledger/offers.ts";
 import { useLoaded } from "../../loaded.ts";
+import { discard } from "../../selling/portal_copy.ts";
 import type { Progress, Seller } from "../../selling/progress.ts";
-import { forget } from "../../selling/saved.ts";
 import type { Flow } from "./flow.ts";
 import { hostFor } from "./hostable.ts";
 
 const refreshMs = 10_000;
 
 export default function HostedData({
-  flow: { seller, key, saved },
+  flow: { seller, key, saved, place },
   progress,
 }: {
   flow: Flow;
@@ -30,6 +31,8 @@ export default function HostedData({
   if (!host) return null;
   // Until the listing is signed, the saved entries are still needed.
   const isSigned = progress.turn === "signers" || progress.turn === "done";
+  // Another device that has published the data has also deleted the portal's copy.
+  const isLeftOver = place === "browser" && saved?.copy;
   return (
     <Section title={say.title}>
       <p class="quiet">{say.nextRevision(<Organisation oid={host.exchange} />)}</p>
@@ -37,8 +40,8 @@ export default function HostedData({
         host={host}
         product={progress.title.id}
         seller={seller.oid}
-        pending={isSigned ? saved?.uploaded : undefined}
-        onPublished={() => isSigned && key && forget(key)}
+        pending={isSigned && !isLeftOver ? saved?.uploaded : undefined}
+        onPublished={() => isSigned && key && saved && discard(key, progress.title.id)}
       >
         {isSigned && <Mandate {...{ host, seller, progress }} />}
       </Revisions>
@@ -54,6 +57,8 @@ function Mandate({ host, seller, progress }: { host: Host; seller: Seller; progr
   const loaded = useLoaded((signal) => mandateState(host, seller, title.id, signal), [isSigning], {
     everyMs: refreshMs,
   });
+  const { value: offers } = useLoaded((signal) => loadOffers([title], signal), []);
+  const price = offers?.find(({ listing }) => isLive(listing))?.listing.fields.price_minor;
   const close = () => setSigning(false);
   if (isSigning)
     return (
@@ -61,7 +66,7 @@ function Mandate({ host, seller, progress }: { host: Host; seller: Seller; progr
         <p>{say.mandateScope}</p>
         <DraftToSign
           by={seller.oid}
-          records={[deliveryMandate(host, seller, title.id, agreement?.fields.currency)]}
+          records={[deliveryMandate(host, seller, title.id, agreement?.fields.currency, BigInt(price ?? 0))]}
           onBack={close}
           onAccepted={close}
           onRequested={close}

@@ -17,8 +17,8 @@ import { RestrictionNotice } from "../../ledger/restriction/Restriction.tsx";
 import { Status } from "../../ledger/Status.tsx";
 import { MissingFilings } from "../../ledger/security/MissingFilings.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { discard, type Found } from "../../selling/portal_copy.ts";
 import type { Position, Stage } from "../../selling/progress.ts";
-import { forget } from "../../selling/saved.ts";
 import { Assessment } from "./Assessment.tsx";
 import { type Flow, loadFlow } from "./flow.ts";
 import { ListingTable } from "./ListingTable.tsx";
@@ -57,7 +57,10 @@ export default membersOnly(function Sell(props) {
 
 function LiveFlow({ who, path, query, reopen }: MemberPageProps & Pick<StepsProps, "reopen">) {
   const id = path[0] ?? query.get("product") ?? undefined;
-  const flow = useLoaded((signal) => loadFlow(who.oid, id, signal), [id], { everyMs: id ? refreshMs : 0 });
+  const [known] = useState(() => new Map<string, Found>());
+  const flow = useLoaded((signal) => loadFlow(who.oid, id, known, signal), [id], {
+    everyMs: id ? refreshMs : 0,
+  });
   return (
     <Answer of={flow}>{(value) => <Steps flow={value} {...locate(value, query)} reopen={reopen} />}</Answer>
   );
@@ -69,7 +72,7 @@ interface StepsProps extends Position {
 }
 
 function Steps({ flow, stage, turn, reopen }: StepsProps) {
-  const { seller, progress, request, restriction, key = "", saved } = flow;
+  const { seller, progress, request, restriction, key = "", saved, place = "none", withheld } = flow;
   const say = words();
   const id = progress?.title.id;
   const list = (id ? isProduct(id) : stage === "product") ? "products" : "data";
@@ -112,15 +115,17 @@ function Steps({ flow, stage, turn, reopen }: StepsProps) {
       )}
       {id && isUnderway && (
         <p class="quiet">
-          {saved ? say.savedHere : say.notSavedHere}{" "}
+          {say.savedAt[place]}{" "}
           {saved && (
-            <Button kind="link" onClick={() => forget(key).then(() => reopen(id))}>
+            <Button kind="link" onClick={() => discard(key, id).then(() => reopen(id))}>
               {say.discard}
             </Button>
           )}
         </p>
       )}
-      {turn === "seller" && <Application key={stage} {...{ flow, stage }} onSigned={reopen} />}
+      {isUnderway && withheld?.shares && <Banner tone="warning">{say.sharesWithheld}</Banner>}
+      {isUnderway && withheld?.files && <Banner tone="warning">{say.filesWithheld}</Banner>}
+      {turn === "seller" && <Application key={stage + place} {...{ flow, stage }} onSigned={reopen} />}
       {turn === "seller" && plan}
       {progress && turn === "registrar" && <RegistrarThread title={progress.title} />}
       {progress && turn === "ended" && <Ended {...progress} />}

@@ -1,26 +1,33 @@
-import type { Shape } from "circula";
 import { hasCode } from "../../api.ts";
-import { isProduct, loadTitles } from "../../ledger/holdings.ts";
+import { loadTitles } from "../../ledger/holdings.ts";
 import { titleSubject } from "../../ledger/names.ts";
-import { subjectFields } from "../../ledger/queries.ts";
 import { restrictionOf } from "../../ledger/restriction/load.ts";
+import { type Found, findSaved } from "../../selling/portal_copy.ts";
 import { loadProgress, loadSeller, newestRequest } from "../../selling/progress.ts";
-import { loadSaved, savedKey } from "../../selling/saved.ts";
+import { keyOfTitle } from "../../selling/saved.ts";
 
-/** The state of one application: its progress on the ledger, and its entries in this browser. */
-export async function loadFlow(oid: string, id: string | undefined, signal: AbortSignal) {
+/** The state of one application: its progress on the ledger, and its saved entries. These can be large, so `known` keeps them. */
+export async function loadFlow(
+  oid: string,
+  id: string | undefined,
+  known: Map<string, Found>,
+  signal: AbortSignal,
+) {
   const seller = await loadSeller(oid, signal);
   if (!id) return { seller };
   try {
     const titles = await loadTitles([encodeURIComponent(id)], signal);
-    const subject = titleSubject(titles[0]?.id ?? id);
-    const [[progress], restriction, registered] = await Promise.all([
+    const [title] = titles;
+    const [[progress], restriction, key] = await Promise.all([
       loadProgress(seller, titles, signal),
-      restrictionOf(subject),
-      isProduct(id) ? subjectFields<Shape<"ProductVersionState">>(`${subject}/1`, signal) : titles[0]?.fields,
+      restrictionOf(titleSubject(title?.id ?? id)),
+      title && keyOfTitle(seller, title, signal),
     ]);
-    const key = savedKey(seller, registered?.description);
-    return { seller, progress, restriction, request: progress?.request, key, saved: await loadSaved(key) };
+    const found =
+      title && key ? (known.get(id) ?? (await findSaved(seller, key, title.id, signal))) : undefined;
+    if (found && found.place !== "unknown") known.set(id, found);
+    const { saved, place, withheld } = found ?? {};
+    return { seller, progress, restriction, request: progress?.request, key, saved, place, withheld };
   } catch (fault) {
     // An application that is still collecting signatures exists only in the inbox.
     const request = newestRequest(seller, id);

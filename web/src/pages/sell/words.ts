@@ -35,9 +35,18 @@ export const words = inBothLanguages(
     anonymiseFirst: "Must be anonymised before registration.",
     importantNeeds: "Requires both a CDO key and an officer key for each signature.",
     importantRisk: " Requires a risk assessment for each buyer and each year.",
-    savedHere: "Your remaining entries are saved in this browser. When it is your turn, continue from To do.",
-    notSavedHere:
-      "This browser has no saved entries for this title. Entries made on another computer stay there: continue on that computer, or enter the remaining parts here on your turn.",
+    savedAt: {
+      both: "Your remaining entries are saved at the exchange's portal. When it is your turn, continue from To do, on any device.",
+      portal:
+        "These entries were saved on another device. The portal could have changed them, so check them before you sign.",
+      browser: "Your remaining entries are saved in this browser only. Return to this page on your turn.",
+      unknown: "Saved entries cannot be loaded, because the portal is unavailable. This page keeps trying.",
+      none: "There are no saved entries for this title. Enter the remaining parts here on your turn.",
+    },
+    sharesWithheld:
+      "The confidential shares stay in the browser in which they were entered. List the product there, or enter them again.",
+    filesWithheld:
+      "Some files were too large or too sensitive for the portal. Continue on the first device, or choose them again.",
     discard: "Discard the entries",
     complianceRequired: "A compliance assessment is required",
     complianceMissing: "An accredited assessor must attest this product before it can be listed.",
@@ -144,9 +153,15 @@ export const words = inBothLanguages(
     anonymiseFirst: "须经匿名化处理后方可登记。",
     importantNeeds: "每次签署均须同时使用首席数据官密钥和管理员密钥。",
     importantRisk: "须针对每个买方并按年度进行风险评估。",
-    savedHere: "其余申请内容已保存在本浏览器中。轮到您办理时，可从待办继续。",
-    notSavedHere:
-      "本浏览器未保存该项申请的内容。如曾在其他电脑上填写，请在原电脑上继续，或轮到您办理时在此补填其余部分。",
+    savedAt: {
+      both: "其余申请内容已保存在交易机构的门户中。轮到您办理时，可在任何设备上从待办继续。",
+      portal: "这些内容是在其他设备上保存的。门户有可能改动这些内容，请在签署前核对。",
+      browser: "其余申请内容仅保存在本浏览器中。轮到您办理时，请回到本页。",
+      unknown: "门户暂不可用，无法载入已保存的内容。本页会自动重试。",
+      none: "没有已保存的申请内容。轮到您办理时，请在此填写其余部分。",
+    },
+    sharesWithheld: "保密的分成比例只保存在当初填写的浏览器中。请在该浏览器中挂牌，或重新填写。",
+    filesWithheld: "部分文件过大或较敏感，未存入门户。请在原设备上继续，或重新选择文件。",
     discard: "删除已保存的内容",
     complianceRequired: "须先通过合规评估",
     complianceMissing: "挂牌前，须由具备资质的评估机构对该产品出具合规鉴证。",

@@ -69,7 +69,7 @@ function UnlockedKeys() {
         rows={keys}
         columns={[
           {
-            title: isSigningApp ? say.file : say.source,
+            title: isSigningApp ? say.file : say.key,
             show: ({ fileName }) => <UserText text={fileName} />,
           },
           { title: say.keyUsage, show: ({ usage }) => usageName(usage) },

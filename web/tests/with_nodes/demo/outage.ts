@@ -26,7 +26,8 @@ export default function tests(): void {
     expect(output).toMatch(/^\d+ passed, 0 failed$/m);
     expect(output).not.toContain("Receipt verifies offline");
     expect(demo.run("buyer", "clock")).toContain("2023-07-31");
-    for (const command of output.match(/^ {2}(?!http).+/gm) ?? []) execFileSync("sh", ["-c", command]);
+    for (const command of output.match(/^ {2}(?!http|Recovery code).+/gm) ?? [])
+      execFileSync("sh", ["-c", command]);
     expect(demo.run("exchange-a", "clock")).toContain("2023-08-07");
   });
 

@@ -76,11 +76,15 @@ export async function writeDownCode(page: Page): Promise<string> {
   return code;
 }
 
-/** Starts at the home page. */
-export async function apply(page: Page, customer: Customer, role = /buys data|购买数据/): Promise<void> {
-  await visit(page, "");
+export async function apply(
+  page: Page,
+  customer: Customer,
+  role = /buys data|购买数据/,
+  start = "",
+): Promise<void> {
+  await visit(page, start);
   await follow(page, /^(Apply to join|申请加入)$/);
-  await shows(page, /trust the exchange with your signature|不会冒用您的签名/);
+  await shows(page, /could sign in your name|以您的名义签署/);
   await introduce(page, customer);
   await field(page, /^(Organisation name|机构名称)$/).fill("远帆物流有限公司");
   await field(page, /^(Region|地区)$/).selectOption("31");

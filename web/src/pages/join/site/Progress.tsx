@@ -156,7 +156,7 @@ function Setup({ portal, application, officer }: Found & { officer: NewKey }) {
     await registerKeys(portal, application, officer);
     await signInWithVault(vault);
     if (sells) await unlockRegistered([officer]);
-    location.replace(sells ? to("new", "payout-account register") : takeChosenListing());
+    location.replace(sells ? to("new", "payout-account register") : takeChosenListing(application.listing));
   };
   return (
     <>

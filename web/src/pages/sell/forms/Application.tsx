@@ -21,13 +21,14 @@ import { TitleName } from "../../../ledger/NameLinks.tsx";
 import { isPersonal } from "../../../ledger/security/protection.ts";
 import { listed } from "../../../listed.ts";
 import { useLoaded } from "../../../loaded.ts";
+import { readAmount } from "../../../numbers.ts";
 import { SuggestedTable } from "../../../sample/suggested.ts";
 import { words } from "../../../selling/form_words.ts";
+import { copyToPortal, discard, forgetCopy } from "../../../selling/portal_copy.ts";
 import { isSignable, type Stage } from "../../../selling/progress.ts";
 import {
   type Description,
   type Entries,
-  forget,
   keepTyped,
   type PartName,
   save,
@@ -38,7 +39,7 @@ import type { Flow } from "../flow.ts";
 import { hostFor } from "../hostable.ts";
 import { basisPart, dataPart } from "./data.tsx";
 import { FirstRevision, publishFirst, useHosting } from "./hosting.tsx";
-import { listingPart } from "./listing.tsx";
+import { listingPart, priceIn } from "./listing.tsx";
 import { afterFirst, type Context, type Part } from "./part.ts";
 import { assessmentPart, productPart } from "./product.tsx";
 import { loadSale } from "./sale.ts";
@@ -184,9 +185,11 @@ function Questions({ flow, stage, onSigned, derived, host, lacksMandate, ...choi
       const key = isRegistering ? savedKey(seller, descriptionIn(first)) : undefined;
       const isSaved = !key || parts.every(({ isDue }) => isDue) || (await save(key, toSave()));
       if (toPublish && ownKey) await save(ownKey, toSave());
+      const price = priceIn(seller.rules, parts.find(({ name }) => name === "listing")?.values ?? {});
+      const priceMinor = sale && readAmount(price ?? "", sale.currency);
       const mandate =
         toPublish && lacksMandate
-          ? [deliveryMandate(toPublish.host, seller, toPublish.id, sale?.currency)]
+          ? [deliveryMandate(toPublish.host, seller, toPublish.id, sale?.currency, priceMinor)]
           : [];
       if (first) setDraft({ records: [first, ...rest.map(afterFirst), ...mandate], key, isSaved });
     }
@@ -203,7 +206,10 @@ function Questions({ flow, stage, onSigned, derived, host, lacksMandate, ...choi
       .filter((value) => value instanceof File);
     return { entries, uploaded, audiences: new Map(files.map((file) => [file, audiences.get(file)])) };
   }
-  const [isResuming, setResuming] = useState(saved && progress?.turn === "seller" && derived.length === 0);
+  // The review shows no documents, so the seller first sees the form with what a portal has supplied.
+  const [isResuming, setResuming] = useState(
+    saved && flow.place !== "portal" && progress?.turn === "seller" && derived.length === 0,
+  );
   useEffect(() => void (isResuming && sale && review().then(() => setResuming(false))), [!sale]);
 
   const isHolder = isRegistering || (sale?.holders.some(({ oid }) => oid === seller.oid) ?? true);
@@ -217,9 +223,12 @@ function Questions({ flow, stage, onSigned, derived, host, lacksMandate, ...choi
       sessionStorage.removeItem(typedItem);
       setPublishing(Boolean(toPublish));
       const isComplete = !toPublish || (await publishFirst(toPublish.host, toPublish.id, toPublish.uploaded));
-      if (isComplete && (saved || toPublish) && ownKey && ownKey !== draft.key) await forget(ownKey);
       const kind = stage === "data" ? "asset" : "product";
-      onSigned(isRegistering && created ? objectText(kind, created) : (id ?? ""));
+      const next = isRegistering && created ? objectText(kind, created) : (id ?? "");
+      if (draft.key && next !== id) await copyToPortal(seller, draft.key, next);
+      if (isComplete && (saved || toPublish) && ownKey && id)
+        await (ownKey === draft.key ? forgetCopy(id) : discard(ownKey, id));
+      onSigned(next);
     };
     const report = stage === "listing" && isSignable(progress?.report, seller) ? progress?.report : undefined;
     return (

@@ -12,6 +12,7 @@ import { readValues } from "../../../forms/read_values.ts";
 import { isProduct } from "../../../ledger/holdings.ts";
 import { TitleName } from "../../../ledger/NameLinks.tsx";
 import { words } from "../../../selling/form_words.ts";
+import { hasPartner, isConfidential } from "../../../selling/portal_copy.ts";
 import { unsignedBy } from "../../../selling/progress.ts";
 import { words as flowWords } from "../words.ts";
 import { offerPath, priceIn } from "./listing.tsx";
@@ -21,8 +22,6 @@ import { readSplit, splitValues } from "./split_terms.ts";
 
 const required = (path: string, caption: string, input: Partial<Input>) =>
   customInput(path, caption, { required: true, ...input });
-
-const hasPartner = ({ payees }: Values) => Array.isArray(payees) && payees.length > 1;
 
 export function splitPart({
   seller,
@@ -52,7 +51,6 @@ export function splitPart({
       sorted: true,
       shares: "share",
       hint: say.payeesHint,
-      isRoutine: listing !== undefined && sale.holders.length === 1,
       members: [
         required("party", say.organisation, { kind: "organisation" }),
         required("share", say.share, { kind: "ppm" }),
@@ -79,8 +77,7 @@ export function splitPart({
     const { terms, errors: termErrors } = termsOf(values);
     const errors = { ...termErrors, ...(await readValues(spec, values)).errors };
     if (!title || !terms) return { errors };
-    const { published, confidential: isChosen } = values;
-    const confidential = hasPartner(values) ? !published : isChosen === true;
+    const confidential = isConfidential(values);
     const version = (agreement?.fields.versions.length ?? 0) + 1;
     const register = {
       ...(agreement && { agreement: agreement.id }),

@@ -1,0 +1,36 @@
+import { inBothLanguages, type Part } from "../../language.ts";
+
+export const words = inBothLanguages(
+  {
+    toSeller: "Ask the seller",
+    toExchange: "Request for data",
+    withoutJoining: "You need not join. Confirm your email address, and the answer is sent there.",
+    visitorName: "Name and company",
+    message: "Your message",
+    received: "Message",
+    sentAt: "Sent at",
+    send: "Send",
+    readers: "The recipient and the exchange can read this message and your address.",
+    required: "Fill in this field.",
+    sentTo: (mail: Part) => ["Your enquiry has been sent. The answer will go to ", mail, "."],
+    fromVisitor: "Enquiry from a visitor",
+    answerByMail: "Answer by email. The portal has confirmed the address, but not the name.",
+    answered: "Mark as answered and delete",
+  },
+  {
+    toSeller: "咨询卖方",
+    toExchange: "数据需求",
+    withoutJoining: "无需入驻。验证邮箱后，答复将发送至该邮箱。",
+    visitorName: "姓名及单位",
+    message: "消息内容",
+    received: "消息",
+    sentAt: "发送时间",
+    send: "发送",
+    readers: "收件方和数据交易机构可以看到这条消息和您的邮箱。",
+    required: "请填写此项。",
+    sentTo: (mail) => ["咨询已发送。答复将发送至 ", mail, "。"],
+    fromVisitor: "访客咨询",
+    answerByMail: "请通过邮件答复。门户已验证该邮箱，但未核实姓名及单位。",
+    answered: "标为已答复并删除",
+  },
+);
