@@ -10,6 +10,7 @@
 #include "ledger/money/account.pb.h"
 #include "ledger/pledges/pledge.pb.h"
 #include "ledger/trade/bill.pb.h"
+#include "ledger/trade/hold.pb.h"
 #include "ledger/values/apportion.h"
 
 namespace circula::ledger {
@@ -91,6 +92,19 @@ void add_unpaid_claims(RecordChanges& changes) {
   }
 }
 
+// The seller cannot read the buyer's balance. A record ends the holds of one contract at most.
+void add_voided_holds(RecordChanges& changes) {
+  auto holds = changes.of<proto::HoldState>();
+  std::erase_if(holds, [](const auto& one) { return one.after.status() != proto::HOLD_STATUS_VOIDED; });
+  if (holds.empty()) return;
+  std::int64_t amount_minor = 0;
+  for (const auto& hold : holds) amount_minor += hold.after.amount_minor();
+  const proto::HoldState& first = holds.front().after;
+  changes.add(
+      kMoney, "returned", holds.front().key,
+      {{"oid", first.buyer()}, {"currency", first.currency()}, {"amount_minor", to_string(amount_minor)}});
+}
+
 // A dispute that the record creates has no readers yet. Its amounts follow from the contract.
 void add_decided_prices(RecordChanges& changes) {
   for (const auto& [key, is_new, before, after] : changes.of<proto::DisputeState>()) {
@@ -163,6 +177,7 @@ void find_money(RecordChanges& changes) {
   add_decided_prices(changes);
   add_sales(changes);
   add_unpaid_claims(changes);
+  add_voided_holds(changes);
   add_valuations(changes);
   add_balances(changes);
 }

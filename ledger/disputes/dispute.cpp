@@ -126,9 +126,8 @@ Result<void> check_admissible(Execution& execution, const LiveContract& contract
                  "you have already disputed this milestone, or it has a ruling; the parties can still agree "
                  "on a price",
                  field);
-  const std::int64_t days = execution.parameters().dispute_window_days();
   const Seconds end_s =
-      response_deadline(execution, start_of_day(day_of(window.from_s) + 1) + days * kSecondsPerDay);
+      response_deadline(execution, dispute_window_end(execution.parameters(), window.from_s));
   if (window.from_s == 0 || execution.time_s() < end_s) return {};
   return error(Code::E_LATE,
                UserMessage("the last day to open a dispute was {}; the parties can still agree on a price",
@@ -396,6 +395,11 @@ constexpr Guard kDisputeGuards[] = {{kStayedActions, dispute_stay_guard},
 
 const Family kDisputeFamily = {"dispute", kDisputeRecords, kDisputeEffects, kDisputeSubjects,
                                {},        kDisputeGuards,  dispute_tasks};
+
+Seconds dispute_window_end(const proto::Parameters& parameters, Seconds from_s) {
+  const std::int64_t days = parameters.dispute_window_days();
+  return start_of_day(day_of(from_s) + 1) + days * kSecondsPerDay;
+}
 
 void open_count_dispute(Execution& execution, const LiveContract& contract, std::uint32_t n,
                         std::int64_t price_minor, const proto::DataDigest& log) {

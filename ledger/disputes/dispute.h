@@ -24,6 +24,9 @@ inline constexpr std::uint16_t kEffectClaimWaived = 2504;
   return body.has_open() || body.has_reply();
 }
 
+// The exclusive end of a window that starts at `from_s`, normally the acceptance. An outage can extend it.
+[[nodiscard]] std::int64_t dispute_window_end(const proto::Parameters& parameters, std::int64_t from_s);
+
 // Opens a dispute in the buyer's name for the price of its own usage count. If one is open, adds the log to it instead.
 // Writes only dispute/ and disputed/. REQUIRES: the milestone has a pinned hold.
 void open_count_dispute(Execution& execution, const LiveContract& contract, std::uint32_t n,

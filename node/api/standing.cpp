@@ -6,14 +6,16 @@
 #include "ledger/agreements/event.pb.h"
 #include "ledger/assets/operated.pb.h"
 #include "ledger/assets/product.pb.h"
-#include "ledger/disputes/dispute.pb.h"
+#include "ledger/disputes/dispute.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/sharing/share_terms.h"
 #include "ledger/tasks.h"
 #include "ledger/trade/bill.pb.h"
+#include "ledger/trade/hold.pb.h"
 #include "ledger/trade/lending.pb.h"
 #include "ledger/trade/milestone.h"
+#include "ledger/trade/monthly.h"
 #include "node/api/access.h"
 #include "node/api/fields.h"
 #include "node/api/subject_view.h"
@@ -108,7 +110,9 @@ class StandingReader {
       const std::string_view own = is_disputed ? "disputed" : milestone_standing(milestone);
       if (is_disputed || (standing.empty() && !ledger::has_ended(milestone))) standing = own;
       boost::json::object& row = milestones.emplace_back(boost::json::object{{"standing", own}}).as_object();
-      net_minor += put_net_price(row, n, milestone);
+      const std::int64_t price_minor = put_net_price(row, n, milestone);
+      net_minor += price_minor;
+      if (!contract.exchange().empty()) put_refund_facts(row, n, milestone, price_minor, disputed);
     }
     boost::json::object deal{{"net_minor", std::to_string(net_minor)}, {"milestones", std::move(milestones)}};
     put_end_of_updates(deal, contract);
@@ -156,6 +160,28 @@ class StandingReader {
     }
     row["net_minor"] = std::to_string(net_minor);
     return net_minor;
+  }
+
+  void put_refund_facts(boost::json::object& row, std::uint32_t n,
+                        const ledger::proto::MilestoneState& milestone, std::int64_t net_minor,
+                        const ledger::proto::DisputedState& disputed) const {
+    if (ledger::has_ended(milestone) && milestone.settled_minor() < milestone.amount_minor()) {
+      if (const auto hold = read<ledger::proto::HoldState>(backend_, ledger::hold_key(id(), n)))
+        row["returned_minor"] = std::to_string(hold->amount_minor() - milestone.settled_minor());
+    }
+    // A metered month has no price before its bill.
+    const auto first = ledger::is_metered(milestone) ? ledger::proto::CONTRACT_STATUS_ACCEPTED
+                                                     : ledger::proto::CONTRACT_STATUS_DELIVERING;
+    if (net_minor == 0 || milestone.status() < first) return;
+    row["refundable"] = true;
+    const bool has_disputed = std::ranges::any_of(disputed.milestones(), [n](const auto& one) {
+      return one.milestone() == n &&
+             std::ranges::contains(one.exhausted(), ledger::proto::DISPUTE_ENTITLEMENT_BUYER);
+    });
+    if (has_disputed || milestone.status() == ledger::proto::CONTRACT_STATUS_DELIVERING) return;
+    const Seconds from_s = std::max(milestone.accepted_at_s(), milestone.accept_until_s());
+    if (const auto parameters = read<ledger::proto::Parameters>(backend_, ledger::config_key("parameters")))
+      put_time(row, "dispute_until", ledger::ledger_ms(ledger::dispute_window_end(*parameters, from_s)));
   }
 
   void put_end_of_updates(boost::json::object& deal, const ledger::proto::ContractState& contract) const {

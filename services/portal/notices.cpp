@@ -36,6 +36,19 @@ Notice application_notice(const std::string& id, std::string_view kind) {
           "#/applications/" + id, true};
 }
 
+Notice refund_request_notice(const std::string& order) {
+  return {[=] {
+            return tr("To do: {} ({})", word(output_language(), "task_actions", "answer_refund"),
+                      brief_id(order));
+          },
+          "#/deal/" + order + "/refund", true};
+}
+
+Notice lower_price_notice(const std::string& order) {
+  return {[=] { return tr("The price of your purchase has been reduced ({})", brief_id(order)); },
+          "#/deal/" + order};
+}
+
 Notice invoice_notice(const std::string& contract, const std::string& order) {
   return {[=] { return tr("An invoice for your purchase is ready ({})", brief_id(order)); },
           "#/deal/" + percent_encoded(contract)};

@@ -26,6 +26,8 @@ struct Notice {
 
 [[nodiscard]] Notice message_notice(const std::string& thread, bool is_for_applicant);
 [[nodiscard]] Notice application_notice(const std::string& id, std::string_view kind);
+[[nodiscard]] Notice refund_request_notice(const std::string& order);
+[[nodiscard]] Notice lower_price_notice(const std::string& order);
 [[nodiscard]] Notice invoice_notice(const std::string& contract, const std::string& order);
 [[nodiscard]] Notice freeze_notice(bool is_lifted);
 [[nodiscard]] Notice own_freeze_notice(const std::string& order, bool is_lifted);

@@ -9,6 +9,7 @@
 #include "ledger/market/order.pb.h"
 #include "ledger/members/identity.h"
 #include "node/api/waits.h"
+#include "services/portal/refund_requests.h"
 #include "services/portal/task_notices.h"
 
 namespace circula::cli::portal {
@@ -118,6 +119,25 @@ void add_threads(Sql& sql, const Site& site, const std::string& oid, bool is_ass
   }
 }
 
+// Once the seller has agreed, only the buyer still waits: the other signers have tasks on the ledger.
+void add_refund_requests(Sql& sql, const std::string& oid, OwnTasks& found) {
+  for (auto row = sql.query(
+           "SELECT * FROM refund_requests WHERE buyer = ?1 OR (seller = ?1 AND agreed_minor IS NULL) "
+           "ORDER BY since_ms LIMIT 200",
+           oid);
+       row.executeStep();)
+    found.push_back({"thread",
+                     text_in(row, "thread"),
+                     {.action = "answer_refund",
+                      .actors = {text_in(row, "seller")},
+                      .since_s = number_in(row, "since_ms") / 1000,
+                      .waiting = {text_in(row, "buyer")}},
+                     {{"by", text_in(row, "buyer")},
+                      {"product", text_in(row, "product")},
+                      {"currency", text_in(row, "currency")},
+                      {"amount_minor", text_in(row, "amount_minor")}}});
+}
+
 // An upload ends the wait for a document, and the change feed that for a deposit.
 void add_asked(Sql& sql, const std::string& oid, OwnTasks& found) {
   for (auto row = sql.query("SELECT * FROM asked WHERE ?1 IN (asker, actor) AND since_ms > ?2 AND NOT EXISTS "
@@ -193,6 +213,7 @@ Result<bool> add_order_facts(Site& site, OwnTask& offer) {
 }
 
 Result<OwnTasks> own_tasks_of(Site& site, const std::string& oid, bool is_assessor) {
+  CIRCULA_TRY(end_met_refund_requests(site, oid));
   OwnTasks found, open;
   CIRCULA_TRY(site.store.read([&](Sql& sql) -> Result<void> {
     add_applications(sql, oid, found);
@@ -200,6 +221,7 @@ Result<OwnTasks> own_tasks_of(Site& site, const std::string& oid, bool is_assess
     add_asked(sql, oid, found);
     add_saved_sales(sql, oid, found);
     add_visitors(sql, site, oid, found);
+    add_refund_requests(sql, oid, found);
     add_threads(sql, site, oid, is_assessor, found);
     return {};
   }));

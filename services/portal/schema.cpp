@@ -92,6 +92,20 @@ CREATE TABLE IF NOT EXISTS asked (
   PRIMARY KEY (asker, action, object, digest, actor)) STRICT, WITHOUT ROWID;
 CREATE INDEX IF NOT EXISTS asked_of_actor ON asked (actor);
 
+-- The `refund_minor` of messages, and each thread's open request. `net_minor` was the price of the first `milestones`.
+CREATE TABLE IF NOT EXISTS refund_amounts (
+  thread TEXT, seq INTEGER, amount_minor INTEGER NOT NULL, PRIMARY KEY (thread, seq)) STRICT, WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS refund_requests (
+  thread TEXT PRIMARY KEY, seq INTEGER NOT NULL, since_ms INTEGER NOT NULL, contract TEXT NOT NULL,
+  buyer TEXT NOT NULL, seller TEXT NOT NULL, product TEXT NOT NULL, currency TEXT NOT NULL,
+  amount_minor INTEGER NOT NULL, milestones INTEGER NOT NULL, net_minor INTEGER NOT NULL, agreed_minor INTEGER) STRICT;
+CREATE INDEX IF NOT EXISTS refund_requests_of_buyer ON refund_requests (buyer);
+CREATE INDEX IF NOT EXISTS refund_requests_of_seller ON refund_requests (seller);
+CREATE TRIGGER IF NOT EXISTS message_erased AFTER UPDATE OF text ON messages WHEN new.text IS NULL BEGIN
+  DELETE FROM refund_amounts WHERE thread = new.thread AND seq = new.seq;
+  DELETE FROM refund_requests WHERE thread = new.thread AND seq = new.seq;
+END;
+
 -- Notices that were part of a refused message. Each is now sent alone.
 CREATE TABLE IF NOT EXISTS refused_notices (
   id INTEGER PRIMARY KEY REFERENCES notices ON DELETE CASCADE,

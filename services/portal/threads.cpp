@@ -10,6 +10,7 @@
 #include "services/portal/applications.h"
 #include "services/portal/audience.h"
 #include "services/portal/notices.h"
+#include "services/portal/refund_requests.h"
 #include "services/portal/uploads.h"
 
 namespace circula::cli::portal {
@@ -39,6 +40,7 @@ struct Message {
   std::string nonce, text;
   std::optional<std::string> document = {};
   std::optional<std::int64_t> offer_minor = {}, accepts = {};
+  std::optional<RefundMessage> refund = {};
 };
 
 Result<Thread> application_thread(const Call& call, const std::string& id) {
@@ -83,6 +85,7 @@ json::object message_view(Sql& sql, const SQLite::Statement& row, const Thread& 
     view["document"] = document_view(sql, digest, find_upload(sql, digest, sender));
   if (!row.isColumnNull("offer_minor")) view["offer_minor"] = text_in(row, "offer_minor");
   if (!row.isColumnNull("accepts")) view["accepts"] = number_in(row, "accepts");
+  if (!row.isColumnNull("amount_minor")) view["refund_minor"] = text_in(row, "amount_minor");
   return view;
 }
 
@@ -91,7 +94,9 @@ json::object thread_view(Sql& sql, const Thread& thread) {
   for (const std::string& party : thread.parties) {
     if (party != thread.id) parties.emplace_back(party);
   }
-  for (auto row = sql.query("SELECT * FROM messages WHERE thread = ? ORDER BY seq", thread.id);
+  for (auto row = sql.query("SELECT * FROM messages LEFT JOIN refund_amounts USING (thread, seq) WHERE "
+                            "thread = ? ORDER BY seq",
+                            thread.id);
        row.executeStep();) {
     if (!thread.hidden.contains(number_in(row, "seq"))) messages.push_back(message_view(sql, row, thread));
   }
@@ -112,11 +117,19 @@ json::object thread_view(Sql& sql, const Thread& thread) {
     view["agreed"] = {{"seq", number_in(agreed, "seq")},
                       {"from", text_in(agreed, "sender")},
                       {"total_minor", text_in(agreed, "offer_minor")}};
+  auto request = sql.query("SELECT * FROM refund_requests WHERE thread = ?", thread.id);
+  if (request.executeStep() && !thread.hidden.contains(number_in(request, "seq"))) {
+    json::object refund{{"seq", number_in(request, "seq")},
+                        {"amount_minor", text_in(request, "amount_minor")}};
+    if (!request.isColumnNull("agreed_minor")) refund["agreed_minor"] = text_in(request, "agreed_minor");
+    view["refund"] = std::move(refund);
+  }
   return view;
 }
 
-Result<Message> posted_message(const Call& call) {
-  CIRCULA_TRY(const auto body, call.body({"nonce", "text", "document", "offer_minor", "accepts"}));
+Result<Message> posted_message(const Call& call, const Thread& thread) {
+  CIRCULA_TRY(const auto body,
+              call.body({"nonce", "text", "document", "offer_minor", "accepts", "refund_minor"}));
   Message message{text_at(body, "nonce"), ""};
   CIRCULA_TRY(check_hex(message.nonce, 16, "nonce"));
   CIRCULA_TRY(message.text, text_of(body, "text", kMessageBytesMax, Text::kLines));
@@ -128,6 +141,13 @@ Result<Message> posted_message(const Call& call) {
   CIRCULA_TRY(message.accepts, integer_of(body, "accepts", 1, INT32_MAX));
   if (message.offer_minor && message.accepts)
     return error(Code::E_REQUEST, "a message can make an offer or accept one, but not both", "accepts");
+  CIRCULA_TRY(const auto refund_minor, integer_of(body, "refund_minor", 0, ledger::kAmountMax));
+  if (refund_minor) {
+    CIRCULA_TRY(message.refund, refund_message(call, thread, *refund_minor));
+    if (!message.text.empty() || (*refund_minor != 0 && thread.writer != message.refund->buyer))
+      return message;
+    return error(Code::E_REQUEST, "requesting or declining a refund requires a reason", "text");
+  }
   if (message.text.empty() && !message.document && !message.offer_minor && !message.accepts)
     return error(Code::E_REQUEST, "the message is empty", "text");
   return message;
@@ -178,7 +198,7 @@ Result<void> check_acceptable(Sql& sql, const Thread& thread, std::int64_t seq, 
 }
 
 void announce_message(const Site& site, Sql& sql, const Thread& thread, std::int64_t seq,
-                      std::set<std::string> audience) {
+                      std::set<std::string> audience, const std::optional<RefundMessage>& refund) {
   const auto has_written = [&](const std::string& party) {
     return sql.number("SELECT 1 FROM messages WHERE thread = ? AND sender = ?", thread.id, party) != 0;
   };
@@ -193,6 +213,10 @@ void announce_message(const Site& site, Sql& sql, const Thread& thread, std::int
         "unread + ?4, last_ms = ?5",
         party, thread.id, seq, !is_own, now_ms());
     if (is_own) continue;
+    if (refund && party == refund->seller) {
+      notify(sql, party, refund_request_notice(thread.id));
+      continue;
+    }
     // Anybody can start an enquiry or an application, so only its first unread message is announced until it has a reply.
     const bool is_unsolicited = party != thread.id &&
                                 (thread.id.find('.') != std::string::npos || thread.writer == thread.id) &&
@@ -216,11 +240,14 @@ Result<void> add_message(const Site& site, Sql& sql, const Thread& thread, const
     return error(Code::E_NOT_FOUND, "upload the document before you attach it", "document");
   sql.run("INSERT INTO messages VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", thread.id, seq, thread.writer,
           message.nonce, now_ms(), message.text, message.document, message.offer_minor, message.accepts);
+  if (message.refund) {
+    CIRCULA_TRY(store_refund_message(sql, thread, seq, *message.refund));
+  }
   if (thread.writer != thread.id) prolong_application(sql, thread.id);
   std::set<std::string> audience = thread.parties;
   audience.insert(thread.agents.begin(), thread.agents.end());
   store_audience(sql, thread.id, seq, audience);
-  announce_message(site, sql, thread, seq, std::move(audience));
+  announce_message(site, sql, thread, seq, std::move(audience), message.refund);
   return {};
 }
 
@@ -231,11 +258,12 @@ Answer post_message(const Call& call) {
     return error(Code::E_ROLE,
                  "only the parties can write in a thread, and a suspended one only about its deals");
   }
-  CIRCULA_TRY(const auto message, posted_message(call));
+  CIRCULA_TRY(const auto message, posted_message(call, thread));
   std::string buyer;
   if (message.offer_minor || message.accepts) {
     CIRCULA_TRY(buyer, check_negotiable(call, thread));
   }
+  CIRCULA_TRY(end_met_refund_requests(call.site, thread.id));
   std::uint64_t height = 0;
   if (thread.id.starts_with("as-") || thread.id.starts_with("pd-")) {
     CIRCULA_TRY(const auto clock, api::as<api::LedgerTime>(call.site.nodes.get_or_recent("/v1/clock")));
@@ -253,6 +281,7 @@ Answer post_message(const Call& call) {
 
 Answer get_thread(const Call& call) {
   CIRCULA_TRY(const auto thread, readable_thread(call, call.request.params.at("id")));
+  CIRCULA_TRY(end_met_refund_requests(call.site, thread.id));
   return call.site.store.read([&](Sql& sql) -> Answer { return json_response(thread_view(sql, thread)); });
 }
 

@@ -347,6 +347,46 @@ class Asking(MailTest):
     def actions(self, member: Caller) -> list[str]:
         return [task["action"] for one in member.get("/v1/tasks").json["subjects"] for task in one["tasks"]]
 
+    def test_a_refund_request_waits_until_it_is_declined_or_the_price_falls(self) -> None:
+        self.portal.start()
+        sellers, buyers = map(self.subscribe, (self.provider, self.buyer))
+        contract = self.seller.delivered_contract(self.offer, self.seller.document())
+        order = self.seller.fields(contract)["order"]
+        self.assert_outcomes(
+            (self.buyer.write(self.seller.order(self.offer), "Why", refund_minor="1"), "E_STATE"),
+            (self.rival.write(order, "Why", refund_minor="1"), "E_NOT_PARTY"),
+            (self.portal.member("exchange-a").write(order, "Why", refund_minor="1"), "E_ROLE"),
+            (self.provider.write(order, "No", refund_minor="0"), "E_STATE"),
+            (self.buyer.write(order, refund_minor="1"), "E_REQUEST"),
+            (self.buyer.write(order, "Why", refund_minor="0"), "E_REQUEST"),
+            (self.buyer.write(order, "Why", refund_minor="99999999"), "E_REQUEST"),
+        )
+        self.assertEqual(self.buyer.get(f"/v1/threads/{order}").json["messages"], [])
+
+        def waits() -> list[list[str]]:
+            return [self.actions(member) for member in (self.provider, self.buyer, self.rival)]
+
+        self.buyer.write(order, "Rows are missing", refund_minor="300").json
+        self.assertNotIn("Rows", sellers.wait(f"/#/deal/{order}/refund").text)
+        self.assertEqual(waits(), [["answer_refund"], ["answer_refund"], []])
+        self.assert_outcomes((self.provider.write(order, refund_minor="0"), "E_REQUEST"))
+        self.assertNotIn("refund", self.provider.write(order, "They are not", refund_minor="0").json)
+        self.assertEqual(waits(), [[], [], []])
+
+        self.buyer.write(order, "They are", refund_minor="300").json
+        thread = self.provider.write(order, refund_minor="200").json
+        self.assertEqual(thread["refund"], {"seq": 3, "amount_minor": "300", "agreed_minor": "200"})
+        self.assertEqual(waits(), [[], ["answer_refund"], []])
+        draft = self.seller.draft("provider", f"dispute agree {contract} --price 1.00")
+        self.seller.sign_and_submit(draft, "provider", "buyer", "exchange-a")
+        self.assertEqual(waits(), [[], [], []])
+        buyers.wait("The price of your purchase has been reduced")
+
+        self.buyer.write(order, "And the rest", refund_minor="100").json
+        self.portal.command("erase", "--thread", order, "--yes")
+        self.assertEqual(waits(), [[], [], []])
+        self.assertEqual(self.portal.sql("SELECT * FROM refund_amounts"), [])
+
     def test_a_missing_document_waits_until_its_signer_uploads_it(self) -> None:
         self.portal.start()
         mailbox, findings = self.subscribe(self.buyer), self.seller.document()

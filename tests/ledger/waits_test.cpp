@@ -17,10 +17,10 @@ namespace {
 using Names = std::set<std::string>;
 
 // Stored in the portal's database, where a status is a text.
-const Names kPortalStates{
-    "thread.assessment",     "thread.enquiry",     "thread.offer", "lost_record.unanswered",
-    "document.missing",      "transfer.announced", "enquiry.open", "saved_sale.data_certified",
-    "saved_sale.unassessed", "saved_sale.unlisted"};
+const Names kPortalStates{"thread.assessment",     "thread.enquiry",         "thread.offer",
+                          "thread.refund",         "lost_record.unanswered", "document.missing",
+                          "transfer.announced",    "enquiry.open",           "saved_sale.data_certified",
+                          "saved_sale.unassessed", "saved_sale.unlisted"};
 
 void add_states(const std::string& kind, const google::protobuf::Descriptor& message, Names& names,
                 int depth = 0) {

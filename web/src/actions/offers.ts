@@ -35,6 +35,8 @@ export interface Offer {
   readonly main?: readonly (Action | false | undefined)[];
   /** Adds "More actions", with the object's other forms. Lists any that the dry run cannot confirm, if they suit the reader. */
   readonly more?: readonly (FormKind | false)[];
+  /** Forms that the page replaces with dialogs of its own. */
+  readonly replaced?: readonly FormKind[];
   /** The numbers of a contract's milestones to try. A form opens on the first that passes. */
   readonly milestones?: readonly number[];
 }
@@ -57,6 +59,7 @@ export async function furtherActions({ id = "", by = "", ...page }: Offer, signa
   const offered: Action[] = [];
   const signer = await signerFor(by);
   for (const kind of forms.keys()) {
+    if (page.replaced?.includes(kind)) continue;
     if (!fieldFor(kind, id, by) || page.main?.some((action) => action && action.kind === kind)) continue;
     const path = formSpec(kind, { by }).inputs.find((input) => namesMilestone(input.path))?.path;
     for (const sample of path && page.milestones ? page.milestones.map((n) => ({ [path]: `${n}` })) : [{}]) {

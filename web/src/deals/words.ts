@@ -10,7 +10,9 @@ export const words = inBothLanguages(
     covers:
       "The proofs cover the order, contract, licence, disputes and their recorded events. Names, current progress, refunds, next steps, balances, and that there is no other dispute are unverified.",
     cancel: "Cancel order",
-    terminate: "End later periods",
+    cancelDeal: "Cancel deal",
+    refund: "Refund",
+    requestRefund: "Request a refund",
     countsAfterMonth: "The seller reports the final count after the month ends",
     partlySettled: (amount: string) => ` ${amount}; the buyer is not charged the rest`,
     statuses: {
@@ -109,7 +111,9 @@ export const words = inBothLanguages(
     covers:
       "证明涵盖订单、合同、许可、争议及已记录的事件。名称、当前进度、退款、下一步、余额以及是否另有争议未经验证。",
     cancel: "取消订单",
-    terminate: "终止后续各期",
+    cancelDeal: "取消交易",
+    refund: "退款",
+    requestRefund: "申请退款",
     countsAfterMonth: "月末之后由卖方上报最终调用量",
     partlySettled: (amount) => ` ${amount}，其余不向买方收取`,
     statuses: {

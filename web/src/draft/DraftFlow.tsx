@@ -41,12 +41,25 @@ export default function DraftFlow(props: DraftProps) {
 }
 
 interface Props
-  extends Pick<DraftProps, "beforeSigning" | "onBack" | "onDrop" | "onRefused" | "entered" | "total"> {
+  extends Pick<
+    DraftProps,
+    "beforeSigning" | "onBack" | "onDrop" | "onRefused" | "entered" | "total" | "brief"
+  > {
   readonly input: DraftInput | undefined;
   readonly submit: (job: Job) => void;
 }
 
-function DraftReview({ input, submit, beforeSigning, onBack, onDrop, onRefused, entered, total }: Props) {
+function DraftReview({
+  input,
+  submit,
+  beforeSigning,
+  onBack,
+  onDrop,
+  onRefused,
+  entered,
+  total,
+  brief,
+}: Props) {
   const say = words();
   const unlocked = useOwnKeys();
   const [swaps, setSwaps] = useState<KeyPreference["swaps"]>([]);
@@ -109,6 +122,7 @@ function DraftReview({ input, submit, beforeSigning, onBack, onDrop, onRefused, 
         onDrop={onDrop}
         entered={entered && [...requests.map(() => []), ...entered]}
         total={total}
+        brief={brief}
         buttons={back}
         keyChoices={(names) =>
           !file && <KeyChoices of={of} names={names} swap={(from, to) => setSwaps([...swaps, [from, to]])} />

@@ -20,6 +20,7 @@ import { industryName, regionName } from "../ledger/places.ts";
 import { listed } from "../listed.ts";
 import { AgreedPrice } from "./AgreedPrice.tsx";
 import { Consequences, deadlineMs, hasUnusualValue } from "./Consequences.tsx";
+import { followsRejection } from "./created.ts";
 import { UnlessHazardous } from "./Hazards.tsx";
 import { LosingAccess } from "./LosingAccess.tsx";
 import type { FormNotes } from "./new_record.ts";
@@ -91,6 +92,8 @@ export function Review(props: Props) {
       <Button onClick={() => onDrop(index)}>{say.remove}</Button>
     );
     const record = records[index];
+    // The dry run stops before the termination, so it would announce another delivery.
+    const isWithdrawn = record && records.some((later) => followsRejection(later, record));
     return (
       <>
         {props.entered?.[index]
@@ -108,7 +111,8 @@ export function Review(props: Props) {
         {record && <KeyName record={record} names={names} />}
         {record && <PriceUnit record={record} />}
         {record && <SubscriptionNote record={record} records={records} />}
-        {outcome && <Consequences outcome={outcome} />}
+        {!outcome && record && bodyOf({ record }, "Delivery")?.terminate && <p>{say.returnsHold}</p>}
+        {outcome && !isWithdrawn && <Consequences outcome={outcome} />}
         {outcome && !isAccepted(outcome) && <Refusal {...outcome} state={state} actions={remove} />}
         {isReceived && record && outcome && isAccepted(outcome) && (
           <SampleSplit record={record} records={records} state={state} />
@@ -188,6 +192,21 @@ export function Review(props: Props) {
           </Disclosure>
         </Section>
       </div>
+    );
+  }
+  if (props.brief && forecast.every(isAccepted) && !hasUnusualValue(forecast)) {
+    const others = [...new Set(draft.oids.values())].filter((oid) => oid !== of.context.oid);
+    return (
+      <Section title={props.brief.title}>
+        {props.brief.text && <p>{props.brief.text}</p>}
+        <p class="quiet">{say.consequences}</p>
+        {props.brief.summary({ forecast, others })}
+        {confirmation}
+        <Disclosure title={say.payment.records} open={hasChoice}>
+          <Records records={records} state={state} noteAt={noteAt} />
+          {signers}
+        </Disclosure>
+      </Section>
     );
   }
   if (props.table) return <>{[warnings, props.table, records.length > 0 && confirmation]}</>;

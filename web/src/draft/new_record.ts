@@ -1,4 +1,4 @@
-import type { RecordBodyName, RecordHead, Shape } from "circula";
+import type { DryRun, RecordBodyName, RecordHead, Shape } from "circula";
 import type { ComponentChildren } from "preact";
 import type { ChosenDocument } from "../documents/transfer.ts";
 import type { Demand } from "./signing_keys.ts";
@@ -9,8 +9,8 @@ export type NewRecord = {
     readonly body: Name;
     /** A function receives the ids, in hex, of the objects that the draft's earlier records create. */
     readonly fields: Shape<Name> | ((created: readonly string[]) => Shape<Name>);
-    /** Organisations that must sign, but that a dry run may not name. */
-    readonly signers?: readonly string[];
+    /** Signers that a dry run may not name. An organisation signs with an executive key. */
+    readonly signers?: readonly (string | Demand)[];
     /** Uploaded before the draft leaves the page. */
     readonly documents?: readonly ChosenDocument[];
     /** A record that belongs to this one, and is signed with it. */
@@ -48,12 +48,26 @@ export interface ResultProps {
   readonly onward?: ComponentChildren;
 }
 
+export interface Prediction {
+  readonly forecast: DryRun["records"];
+  /** The other organisations that must sign. */
+  readonly others: readonly string[];
+}
+
 /** Information from the form that the records do not contain. Other signers do not see it. */
 export interface FormNotes {
   /** For each record, the typed texts of which it stores only digests. */
   readonly entered?: readonly (readonly (readonly [label: string, text: string])[])[] | undefined;
   /** The formatted sum of a batch. */
   readonly total?: string | undefined;
+  /** Replaces the records, which are then folded away, by their predicted result. */
+  readonly brief?:
+    | {
+        readonly title: string;
+        readonly text?: string;
+        readonly summary: (of: Prediction) => ComponentChildren;
+      }
+    | undefined;
 }
 
 export interface DraftProps extends Omit<DraftInput, "records">, ResultProps, FormNotes {

@@ -62,7 +62,10 @@ export async function prepare(
   const named = [input.by, ...(input.signers ?? [])].map((one) =>
     typeof one === "string" ? anyKeyOf(one) : one,
   );
-  let demands = input.records.map(({ signers = [] }) => [...named, ...signers.map(executiveOf)]);
+  let demands = input.records.map(({ signers = [] }) => [
+    ...named,
+    ...signers.map((one) => (typeof one === "string" ? executiveOf(one) : one)),
+  ]);
   let keys = await loadKeys(demands.flat());
   // An agent's key meets the rule's requirements of its principal, but not those of the principal's policy.
   const needsOwnKeys = ({ oid, met, policy }: Requirement) =>

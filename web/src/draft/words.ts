@@ -64,6 +64,7 @@ export const words = inBothLanguages(
     pausedWhy:
       "Keep this page open: the review appears automatically. If the outage continues, contact your exchange.",
     consequences: "Expected result (unverified)",
+    returnsHold: "This is a refund: all the money held for this delivery returns to the buyer.",
     unusual: "Check this before you sign",
     unusualChecked: "I have checked the unusual values above, and they are correct",
     asInSummary: (amount: string) => amount,
@@ -197,6 +198,7 @@ export const words = inBothLanguages(
     paused: "账本恢复运行前，暂时无法签署",
     pausedWhy: "请保持本页打开，恢复后将自动显示核对内容。如长时间未恢复，请联系数据交易机构。",
     consequences: "预计结果（未经验证）",
+    returnsHold: "此为退款：为该次交付预留的款项全额退回买方。",
     unusual: "签署前请核实",
     unusualChecked: "我已核实上述异常，确认无误",
     asInSummary: (amount) => amount.replace(/\sCNY$/, "元"),

@@ -17,7 +17,7 @@ import type { Message } from "../portal/types.ts";
 import { moment } from "../time.ts";
 import { Composer } from "./Composer.tsx";
 import { Offers } from "./Offers.tsx";
-import { loadPricing } from "./pricing.ts";
+import { loadPricing, type Pricing } from "./pricing.ts";
 import { askThread, portalOfThread } from "./threads.ts";
 import { readEvent } from "./unread.ts";
 import { type Send, useSender } from "./use_sender.ts";
@@ -109,7 +109,7 @@ function Conversation({
       )}
       <div class="messages" role="log" aria-label={say.messages}>
         {shown.map((message) => (
-          <Entry key={message.seq} {...{ message, messages, access }} currency={pricing?.currency} />
+          <Entry key={message.seq} {...{ message, messages, access, pricing }} />
         ))}
         {messages.length === 0 && <p class="quiet">{say.none}</p>}
       </div>
@@ -137,11 +137,12 @@ interface EntryProps {
   readonly message: Message;
   readonly messages: readonly Message[];
   readonly access: Access;
-  readonly currency: string | undefined;
+  readonly pricing: Pricing | undefined;
 }
 
-function Entry({ message, messages, access, currency }: EntryProps) {
-  const { from, time_ms, text, document, offer_minor, accepts, erased } = message;
+function Entry({ message, messages, access, pricing }: EntryProps) {
+  const { currency, buyer } = pricing ?? {};
+  const { from, time_ms, text, document, offer_minor, accepts, refund_minor, erased } = message;
   const say = words();
   const accepted = messages.find(({ seq }) => seq === accepts)?.offer_minor;
   return (
@@ -155,6 +156,13 @@ function Entry({ message, messages, access, currency }: EntryProps) {
       {document && <DocumentLink document={document} {...access} />}
       {currency && offer_minor && <p class="message-price">{say.offers(money(offer_minor, currency))}</p>}
       {currency && accepted && <p class="message-price">{say.accepts(money(accepted, currency))}</p>}
+      {currency && refund_minor && (
+        <p class="message-price">
+          {refund_minor === "0"
+            ? say.declinesRefund
+            : (from === buyer ? say.asksRefund : say.grantsRefund)(money(refund_minor, currency))}
+        </p>
+      )}
     </article>
   );
 }

@@ -8,6 +8,7 @@ export interface NewMessage {
   readonly document?: string;
   readonly offer_minor?: string;
   readonly accepts?: number;
+  readonly refund_minor?: string;
 }
 
 export type Send = (message: NewMessage) => Promise<void>;

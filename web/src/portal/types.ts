@@ -68,6 +68,8 @@ export interface Thread {
   readonly messages: readonly Message[];
   readonly offer?: PriceOffer;
   readonly agreed?: PriceOffer;
+  /** The open request for a refund. */
+  readonly refund?: { readonly seq: number; readonly amount_minor: string; readonly agreed_minor?: string };
 }
 
 export interface Message {
@@ -80,6 +82,7 @@ export interface Message {
   readonly document?: PortalDocument;
   readonly offer_minor?: string;
   readonly accepts?: number;
+  readonly refund_minor?: string;
   readonly erased?: boolean;
 }
 

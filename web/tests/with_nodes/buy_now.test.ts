@@ -169,6 +169,12 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     expect(fieldsOf(contract).status).toBe("settled");
   });
 
+  test("without a portal, a buyer that wants a refund is sent to the seller", async () => {
+    await openPage(buyer, `#/deal/${contract}/refund`);
+    for (const text of ["Contact the seller directly", "Last day to open a dispute"])
+      await shows(buyer, text);
+  });
+
   test("a double click and a lost response buy once, and the file is saved without a new tab", async () => {
     await buyer.evaluate(() =>
       Object.defineProperty(navigator, "userActivation", { value: { isActive: false } }),
@@ -202,8 +208,9 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     await inspect(page, "review-zh");
     await timed(page, "hosted folder", () => shows(page, "tuesday.csv"));
     const subscription = dealOf(page);
-    await follow(page, "终止后续各期");
-    await reviewAndSign(page);
+    await follow(page, "取消交易");
+    await shows(page, /数据更新至|数据不再更新/);
+    await confirm(page);
     expect(fieldsOf(subscription).milestones.at(-1).status).toBe("terminated");
   });
 

@@ -374,7 +374,9 @@ describeChain(
       await exchange.getByText("100%").first().waitFor();
       await completeTask(exchange, "settle");
       advance("28d");
-      await completeTask(seller, "end");
+      await openPage(seller, "#/tasks");
+      await seller.locator(`main a[href='#/deal/${contract}/cancel']`).click();
+      await confirm(seller);
       expect(stateOf(contract).milestones).toMatchObject([{ status: "settled" }, { status: "terminated" }]);
     });
 

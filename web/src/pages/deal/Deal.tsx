@@ -7,6 +7,7 @@ import { Button, PrintButton } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Id } from "../../components/Id.tsx";
 import { Columns, Disclosure, Secondary, Section } from "../../components/Layout.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { PriceNotice } from "../../deals/PriceNotice.tsx";
@@ -32,13 +33,27 @@ import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { AllProofs } from "../../proof/AllProofs.tsx";
 import { historyProof, valueProof } from "../../proof/same.ts";
+import { CancelButton, RefundButton } from "../../refunds/buttons.tsx";
 import { History } from "./History.tsx";
 import { Licence } from "./Licence.tsx";
 import { type Deal as LoadedDeal, loadDeal } from "./load.ts";
 import { Milestones } from "./Milestones.tsx";
 import { Usage } from "./Usage.tsx";
 
-/** A purchase order and its contract, under the id of either. "#/deal/ID/STEP/MILESTONE" is the form for a dispute. */
+const RefundDialog = lazy(() => import("../../refunds/Dialog.tsx"));
+const RefundStatus = lazy(() => import("../../refunds/Status.tsx"), { isQuiet: true });
+
+/** Undefined unless the reader is the buyer or the seller of a contract at an exchange. */
+function sideOf({ contract, milestones }: LoadedDeal, reader = "") {
+  if (!contract?.deal || !contract.fields.exchange) return undefined;
+  const of = { ...contract.fields, id: contract.id, deal: contract.deal, milestones };
+  return [of.buyer, of.seller].includes(reader) ? { of, reader } : undefined;
+}
+
+/**
+ * A purchase order and its contract, under the id of either. "#/deal/ID/cancel" and "#/deal/ID/refund" are dialogs, and
+ * "#/deal/ID/STEP/MILESTONE" is the form for a dispute.
+ */
 export default function Deal({ path: [id = "", step, part], query, who }: PageProps) {
   const loaded = useLoaded((signal) => loadDeal(id, who?.oid, signal), [id], { everyMs: 15_000 });
   const { problem } = loaded;
@@ -54,6 +69,18 @@ export default function Deal({ path: [id = "", step, part], query, who }: PagePr
   return (
     <Answer of={loaded}>
       {(deal) => {
+        const header = (
+          <PageHeader
+            context={<a href={to("deal", id)}>{deal.number}</a>}
+            title={<ProductName id={deal.terms.product} />}
+          />
+        );
+        const side = sideOf(deal, who?.oid);
+        if (side && (step === "cancel" || step === "refund"))
+          return [
+            header,
+            <RefundDialog {...side} step={step} others={query.get("with")?.split(",") ?? []} />,
+          ];
         const action = disputeActions.find((name) => name === step);
         const [{ contract, disputes = [] }, number] = [deal, Number(part)];
         const milestone = deal.milestones[number - 1];
@@ -61,10 +88,7 @@ export default function Deal({ path: [id = "", step, part], query, who }: PagePr
           return <Content deal={deal} reader={who?.oid ?? ""} reload={loaded.again} />;
         return (
           <>
-            <PageHeader
-              context={<a href={to("deal", id)}>{deal.number}</a>}
-              title={<ProductName id={deal.terms.product} />}
-            />
+            {header}
             <DisputeForm
               action={action}
               contract={{ ...contract.fields, id: contract.id }}
@@ -96,8 +120,10 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
   const proofs = [...subjects.map(valueProof), ...histories.map(historyProof)];
   const sales = deal.isForForum ? [] : milestones.flatMap(({ event }) => (event ? `event/${event}` : []));
   const current = milestones.findIndex(({ status }) => isInProgress(status)) + 1 || milestones.length;
-  const canLeave =
-    contract && isPurchase(contract) && milestones.slice(1).some(({ status }) => status === "funded");
+  const side = sideOf(deal, reader);
+  // The seller ends a funded deal with a refund.
+  const cancels =
+    reader === terms.buyer || terms.total_minor === "0" || milestones.some((one) => one.status === "signed");
   const toFund = own?.action === "hold" && milestones[(own.milestone ?? 1) - 1];
   const list = [terms.buyer, terms.seller].includes(reader) ? "orders" : terms.exchange === reader && "desk";
   // The menu's count must not lag behind this page.
@@ -112,11 +138,13 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
         actions={
           <>
             <PrintButton />
+            {side && cancels && <CancelButton of={[side.of]} />}
+            {side && <RefundButton of={side.of} isSeller={reader === terms.seller} />}
             {contract && (
               <ObjectActions
                 id={contract.id}
                 by={reader}
-                main={[canLeave && { kind: "contract terminate", label: say.terminate }]}
+                replaced={side ? ["contract terminate", "delivery terminate", "dispute agree", "settle"] : []}
                 more={[
                   [terms.buyer, terms.seller].includes(reader) && !isPurchase(contract) && "contract amend",
                 ]}
@@ -144,6 +172,7 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
       )}
       {terms.buyer === reader &&
         open.map(({ fields }) => <NotRejected of={fields} milestones={milestones} />)}
+      {side && <RefundStatus {...side} />}
       {order && <PriceNotice order={order.id} reader={reader} />}
       <MissingFilings tasks={tasks.filter((task) => task !== own)} reader={reader} />
       {toFund && <AvailableFunds buyer={reader} at={terms} required={BigInt(toFund.amount_minor)} />}

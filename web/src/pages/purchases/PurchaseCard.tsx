@@ -15,6 +15,7 @@ import { Documents } from "../../documents/Documents.tsx";
 import { Organisation } from "../../ledger/NameLinks.tsx";
 import { RestrictionBadge } from "../../ledger/restriction/Restriction.tsx";
 import { useLoaded } from "../../loaded.ts";
+import { CancelButton, RefundButton } from "../../refunds/buttons.tsx";
 import { day } from "../../time.ts";
 import { loadAccess, type Purchase } from "./load.ts";
 
@@ -85,6 +86,8 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
               {form === "file" ? say.buyAgain : say.renew}
             </Button>
           )}
+          {contract && <CancelButton of={[{ id, deal: contract.deal }]} />}
+          {contract && <RefundButton of={{ id, deal: contract.deal }} />}
         </div>
       </div>
       {problem && <Problem problem={problem} again={again} />}
