@@ -59,6 +59,7 @@ struct RevisionWithdrawal : JsonView {
 struct MissingListing : JsonView {
   using JsonView::JsonView;
   [[nodiscard]] auto listing() const { return read<std::string>("listing"); }
+  [[nodiscard]] auto product() const { return read<std::string>("product"); }
   [[nodiscard]] auto seller() const { return read<std::string>("seller"); }
 };
 

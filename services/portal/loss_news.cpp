@@ -10,6 +10,7 @@
 #include "services/portal/accounts.h"
 #include "services/portal/buyer_news.h"
 #include "services/portal/notices.h"
+#include "services/portal/own_tasks.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -96,23 +97,14 @@ Result<void> announce_missing_files(Site& site, Nodes& nodes) {
                                    "files there, repeat that: they may be back.");
                        },
                        ""});
-    boost::json::array events;
+    boost::json::array products;
     for (const api::MissingListing& item : answer->listings()) {
-      const std::string listing = item.listing();
-      events.emplace_back("missing/" + listing);
-      if (!is_first_announcement(sql, "missing/" + listing)) continue;
-      notify(sql, item.seller(),
-             {[] {
-                return tr(
-                    "To do: upload a product's files again, or delist it. The exchange does not have them, "
-                    "so nobody can buy it.");
-              },
-              "#/tasks"});
+      products.emplace_back("product/" + item.product());
+      start_wait(sql, "upload_files", "product/" + item.product(), site.oid, item.seller());
     }
     sql.run(
-        "DELETE FROM announced WHERE event GLOB 'missing/*' AND event NOT IN (SELECT value FROM "
-        "json_each(?))",
-        boost::json::serialize(events));
+        "DELETE FROM asked WHERE action = 'upload_files' AND object NOT IN (SELECT value FROM json_each(?))",
+        boost::json::serialize(products));
     return {};
   });
 }

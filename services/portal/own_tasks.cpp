@@ -8,6 +8,7 @@
 #include "client/text/document_text.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/members/identity.h"
+#include "ledger/trade/contract.pb.h"
 #include "node/api/waits.h"
 #include "services/portal/refund_requests.h"
 #include "services/portal/task_notices.h"
@@ -16,11 +17,14 @@ namespace circula::cli::portal {
 namespace {
 
 constexpr std::int64_t kAskedTimeMs = 30 * kDayMs, kAskedMax = 100;
+constexpr std::string_view kAskedActions[] = {"upload_document", "credit_transfer", "repair_connector",
+                                              "upload_files"};
 
 struct OwnTask {
   std::string kind, id;
   ledger::Task task;
   boost::json::object fields = {};
+  std::uint64_t height = 0;
 };
 using OwnTasks = std::vector<OwnTask>;
 
@@ -78,9 +82,9 @@ void add_visitors(Sql& sql, const Site& site, const std::string& oid, OwnTasks& 
   }
 }
 
-// An enquiry waits until its first reply, and an offer until it is accepted or replaced. Only the assessor can read all its
-// reports, so a request for one has the `height` from which a report answers it.
-void add_threads(Sql& sql, const Site& site, const std::string& oid, bool is_assessor, OwnTasks& found) {
+// An enquiry waits until its first reply, and an offer until it is accepted or replaced. A request for an
+// assessment has the `height` after which a report answers it.
+void add_threads(Sql& sql, const Site& site, const std::string& oid, OwnTasks& found) {
   for (auto row = sql.query(
            "SELECT listed.thread, sender, time_ms, offer_minor, parties, height, seq = (SELECT count(*) FROM "
            "messages own "
@@ -103,10 +107,13 @@ void add_threads(Sql& sql, const Site& site, const std::string& oid, bool is_ass
     std::erase(one.task.actors, sender);
     if (one.task.actors.size() > 1) std::erase(one.task.actors, site.oid);
     if (object.starts_with("as-") || object.starts_with("pd-")) {
-      if (!is_assessor || !id.ends_with(oid)) continue;
-      one.task = {.action = "assess", .actors = {oid}, .since_s = one.task.since_s};
-      one.fields = {{"subject", object},
-                    {"height", std::to_string(sender == oid ? 0 : number_in(row, "height"))}};
+      const std::string assessor = id.substr(object.size() + 1);
+      one.task.action = "assess";
+      one.task.waiting = std::exchange(one.task.actors, {assessor});
+      one.task.waiting.push_back(sender);
+      std::erase(one.task.waiting, assessor);
+      one.height = sender == assessor ? 0 : static_cast<std::uint64_t>(number_in(row, "height"));
+      one.fields = {{"subject", object}, {"height", std::to_string(one.height)}};
     } else if (!row.isColumnNull("offer_minor")) {
       one.task.action = "answer_price";
       one.fields["amount_minor"] = text_in(row, "offer_minor");
@@ -138,9 +145,10 @@ void add_refund_requests(Sql& sql, const std::string& oid, OwnTasks& found) {
                       {"amount_minor", text_in(row, "amount_minor")}}});
 }
 
-// An upload ends the wait for a document, and the change feed that for a deposit.
+// An upload ends the wait for a document, the change feed that for a deposit, and a reply that for a connector.
 void add_asked(Sql& sql, const std::string& oid, OwnTasks& found) {
-  for (auto row = sql.query("SELECT * FROM asked WHERE ?1 IN (asker, actor) AND since_ms > ?2 AND NOT EXISTS "
+  for (auto row = sql.query("SELECT * FROM asked WHERE ?1 IN (asker, actor) AND "
+                            "(since_ms > ?2 OR action = 'upload_files') AND NOT EXISTS "
                             "(SELECT 1 FROM uploads JOIN asked other "
                             "ON other.digest = uploads.digest AND other.actor = uploads.owner WHERE "
                             "other.digest = asked.digest AND other.object = asked.object) "
@@ -148,15 +156,16 @@ void add_asked(Sql& sql, const std::string& oid, OwnTasks& found) {
                             oid, now_ms() - kAskedTimeMs);
        row.executeStep();) {
     const std::string object = text_in(row, "object"), asker = text_in(row, "asker");
+    const auto* action = std::ranges::find(kAskedActions, text_in(row, "action"));
+    if (action == std::end(kAskedActions)) continue;  // of a later release
     OwnTask one{"member",
                 asker,
-                {.action = "credit_transfer",
+                {.action = *action,
                  .actors = {text_in(row, "actor")},
                  .since_s = number_in(row, "since_ms") / 1000,
                  .waiting = {asker}},
                 {{"by", asker}}};
     if (const std::size_t slash = object.find('/'); slash != std::string::npos) {
-      one.task.action = "upload_document";
       one.kind = object.substr(0, slash);
       one.id = object.substr(slash + 1);
     }
@@ -173,15 +182,32 @@ Result<std::vector<std::string>> signers_of_document(const Call& call, const std
   return not_party();
 }
 
+// Only the buyer can tell whether a connector serves it, so its report starts the wait.
+Result<ledger::proto::ContractState> contract_of_buyer(const Call& call, const std::string& subject) {
+  if (!subject.starts_with("contract/") || !ledger::parse_object_name(subject.substr(subject.find('/') + 1)))
+    return not_party();
+  CIRCULA_TRY(call.readers(subject, "", false));
+  CIRCULA_TRY(auto contract, call.read<ledger::proto::ContractState>(subject));
+  if (contract.buyer() != call.caller.oid || contract.order().empty()) return not_party();
+  return contract;
+}
+
 Answer ask_for_action(const Call& call) {
-  CIRCULA_TRY(const auto body, call.body({"action", "of", "digest"}));
-  CIRCULA_TRY(const auto action, choice_of(body, "action", {"upload_document", "credit_transfer"}));
+  CIRCULA_TRY(const auto body, call.body({"action", "of", "digest", "connector"}));
+  CIRCULA_TRY(const auto action,
+              choice_of(body, "action", {"upload_document", "credit_transfer", "repair_connector"}));
   std::string object, digest;
   std::vector<std::string> actors{call.site.oid};
   if (action == "upload_document") {
     CIRCULA_TRY(object, text_of(body, "of", 200));
     CIRCULA_TRY(digest, text_of(body, "digest", 64));
     CIRCULA_TRY(actors, signers_of_document(call, object, digest));
+  } else if (action == "repair_connector") {
+    CIRCULA_TRY(const auto subject, text_of(body, "of", 200));
+    CIRCULA_TRY(const auto connector, text_of(body, "connector", 300));
+    CIRCULA_TRY(const auto contract, contract_of_buyer(call, subject));
+    object = "order/" + ledger::object_text(ledger::ObjectKind::kOrder, ledger::short_id(contract.order()));
+    if (connector != call.site.config.hosting) actors = {contract.seller()};
   }
   std::erase(actors, call.caller.oid);
   return call.site.store.write([&](Sql& sql) -> Answer {
@@ -189,13 +215,7 @@ Answer ask_for_action(const Call& call) {
     if (sql.number("SELECT count(*) FROM asked WHERE asker = ?", call.caller.oid) >= kAskedMax)
       return error(Code::E_LIMIT,
                    UserMessage("an organisation can make at most {} such requests in 30 days", kAskedMax));
-    const Notice notice{[&] { return tr("To do: {}", word(output_language(), "task_actions", action)); },
-                        "#/tasks", true};
-    for (const std::string& actor : actors) {
-      if (sql.run("INSERT OR IGNORE INTO asked VALUES (?, ?, ?, ?, ?, ?)", action, object, digest,
-                  call.caller.oid, actor, now_ms()) != 0)
-        notify(sql, actor, notice);
-    }
+    for (const std::string& actor : actors) start_wait(sql, action, object, call.caller.oid, actor, digest);
     return json_response({}, 201);
   });
 }
@@ -212,7 +232,32 @@ Result<bool> add_order_facts(Site& site, OwnTask& offer) {
   return order->status() <= ledger::proto::ORDER_STATUS_ACCEPTED;
 }
 
-Result<OwnTasks> own_tasks_of(Site& site, const std::string& oid, bool is_assessor) {
+// The height of an assessor's last report on each title, among its newest 1,000 that the operator may read. Nothing if the
+// organisation is not an assessor.
+using Reports = std::optional<std::map<std::string, std::uint64_t>>;
+
+Result<Reports> reports_of(Site& site, const std::string& oid) {
+  CIRCULA_TRY(const auto answer, site.nodes.get_or_recent("/v1/subjects/org/" + oid));
+  CIRCULA_TRY(const auto member, decode_subject<ledger::proto::OrgState>(answer));
+  if (!ledger::has_kind(member, ledger::proto::ORG_KIND_ASSESSOR)) return Reports();
+  CIRCULA_TRY(const auto page, api::as<api::Related>(site.nodes.get_or_recent(
+                                   "/v1/related?kind=attestation,filing&limit=1000&to=org/" + oid)));
+  Reports heights(std::in_place);
+  for (const api::RelatedSubject& one : page.subjects())
+    heights->emplace(one.fields<api::AttestationState>().scope().subject(), one.last().height());
+  return heights;
+}
+
+Result<bool> awaits_report(Site& site, const OwnTask& request, std::map<std::string, Reports>& known) {
+  const std::string& assessor = request.task.actors.front();
+  if (!known.contains(assessor)) {
+    CIRCULA_TRY(known[assessor], reports_of(site, assessor));
+  }
+  Reports& reports = known[assessor];
+  return reports && (*reports)[request.id.substr(0, request.id.find('.'))] <= request.height;
+}
+
+Result<OwnTasks> own_tasks_of(Site& site, const std::string& oid) {
   CIRCULA_TRY(end_met_refund_requests(site, oid));
   OwnTasks found, open;
   CIRCULA_TRY(site.store.read([&](Sql& sql) -> Result<void> {
@@ -222,21 +267,21 @@ Result<OwnTasks> own_tasks_of(Site& site, const std::string& oid, bool is_assess
     add_saved_sales(sql, oid, found);
     add_visitors(sql, site, oid, found);
     add_refund_requests(sql, oid, found);
-    add_threads(sql, site, oid, is_assessor, found);
+    add_threads(sql, site, oid, found);
     return {};
   }));
+  std::map<std::string, Reports> reports;
   for (OwnTask& one : found) {
-    CIRCULA_TRY(const bool is_open,
-                one.task.action == "answer_price" ? add_order_facts(site, one) : Result<bool>(true));
+    CIRCULA_TRY(const bool is_open, one.task.action == "answer_price" ? add_order_facts(site, one)
+                                    : one.task.action == "assess"     ? awaits_report(site, one, reports)
+                                                                      : Result<bool>(true));
     if (is_open) open.push_back(std::move(one));
   }
   return open;
 }
 
 Answer list_own_tasks(const Call& call) {
-  CIRCULA_TRY(const auto member, call.read<ledger::proto::OrgState>("org/" + call.caller.oid));
-  CIRCULA_TRY(const auto found, own_tasks_of(call.site, call.caller.oid,
-                                             ledger::has_kind(member, ledger::proto::ORG_KIND_ASSESSOR)));
+  CIRCULA_TRY(const auto found, own_tasks_of(call.site, call.caller.oid));
   boost::json::array subjects;
   for (const OwnTask& one : found) {
     const auto task = node::api::task_view(one.task, one.fields, static_cast<std::uint64_t>(now_ms()));
@@ -253,9 +298,16 @@ Answer list_own_tasks(const Call& call) {
 
 }  // namespace
 
-// Omits requests for assessments, because the portal cannot read the reports that answer them.
+void start_wait(Sql& sql, const std::string& action, const std::string& object, const std::string& asker,
+                const std::string& actor, const std::string& digest) {
+  const auto text = [&] { return tr("To do: {}", word(output_language(), "task_actions", action)); };
+  if (sql.run("INSERT OR IGNORE INTO asked VALUES (?, ?, ?, ?, ?, ?)", action, object, digest, asker, actor,
+              now_ms()) != 0)
+    notify(sql, actor, {text, "#/tasks", action == "upload_document" || action == "credit_transfer"});
+}
+
 Result<void> announce_late_tasks(Site& site, const std::string& oid) {
-  CIRCULA_TRY(const auto found, own_tasks_of(site, oid, false));
+  CIRCULA_TRY(const auto found, own_tasks_of(site, oid));
   for (const OwnTask& one : found) {
     const ledger::Task& task = one.task;
     const bool is_actor = std::ranges::contains(task.actors, oid);
@@ -263,7 +315,10 @@ Result<void> announce_late_tasks(Site& site, const std::string& oid) {
     const auto view = node::api::task_view(task, one.fields, static_cast<std::uint64_t>(now_ms()));
     if (!api::Task(view).late()) continue;
     const auto text = [&] {
-      return late_text(word(output_language(), "task_actions", task.action), task.action, is_actor);
+      return late_text(word(output_language(), "task_actions", task.action), task.action, is_actor) +
+             (task.action == "assess" ? "\n" + tr("Ignore this if a confidential report has been filed, "
+                                                  "which the portal may not see.")
+                                      : "");
     };
     CIRCULA_TRY(site.store.write([&](Sql& sql) -> Result<void> {
       if (is_first_announcement(sql, fmt::format("late/{}/{}/{}/{}", oid, task.action, one.id, task.since_s)))

@@ -86,7 +86,7 @@ INSERT INTO audiences
 -- The ledger's height at the last message about a title.
 CREATE TABLE IF NOT EXISTS requested_heights (thread TEXT PRIMARY KEY, height INTEGER NOT NULL) STRICT, WITHOUT ROWID;
 
--- What members have asked others to do. `object` is a document's subject, or empty.
+-- What members have asked others to do. `object` is a subject's key, or empty.
 CREATE TABLE IF NOT EXISTS asked (
   action TEXT, object TEXT, digest TEXT, asker TEXT, actor TEXT, since_ms INTEGER NOT NULL,
   PRIMARY KEY (asker, action, object, digest, actor)) STRICT, WITHOUT ROWID;

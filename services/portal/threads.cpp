@@ -243,6 +243,8 @@ Result<void> add_message(const Site& site, Sql& sql, const Thread& thread, const
   if (message.refund) {
     CIRCULA_TRY(store_refund_message(sql, thread, seq, *message.refund));
   }
+  sql.run("DELETE FROM asked WHERE action = 'repair_connector' AND object = 'order/' || ? AND actor = ?",
+          thread.id, thread.writer);
   if (thread.writer != thread.id) prolong_application(sql, thread.id);
   std::set<std::string> audience = thread.parties;
   audience.insert(thread.agents.begin(), thread.agents.end());

@@ -4,6 +4,7 @@ import json
 import unittest
 
 from api_client import Client, KeyFile
+from connector_market import await_value
 from connector_nodes import MockNode
 from one_node import run
 from portal_mail import MailTest
@@ -30,11 +31,30 @@ class Losses(MailTest):
         for mailbox in self.buyers, self.sellers:
             mailbox.wait("block 7")
         self.portal.restart()
-        self.replies["/v1/missing"] = {"listings": [{"listing": "ls-1", "seller": self.seller.oid("provider")}]}
+        missing = {"product": self.offer.product, "seller": self.seller.oid("provider")}
+        self.replies["/v1/missing"] = {"listings": [missing]}
         self.sellers.wait("upload a product's files again")
         self.portal.await_idle()
         self.assertEqual([mailbox.count("block 7") for mailbox in (self.buyers, self.sellers)], [1, 1])
-        self.assertEqual(self.buyers.count("files again"), 0)
+        self.assertEqual([mailbox.count("files again") for mailbox in (self.buyers, self.sellers)], [0, 1])
+        self.assertEqual(self.actions(self.provider), ["upload_files"])
+        self.replies["/v1/missing"] = {"listings": []}
+        await_value(lambda: self.actions(self.provider), [])
+
+    def test_a_buyer_waits_for_the_operator_of_a_connector_until_it_replies(self) -> None:
+        contract = self.seller.contract(self.offer)
+        report = {"action": "repair_connector", "of": f"contract/{contract}", "connector": "https://seller.example"}
+        for stranger in self.rival, self.provider:
+            self.assertEqual(stranger.post("/v1/tasks", report).outcome, "E_NOT_PARTY")
+        for actor, connector in (self.exchange, self.mock.url), (self.provider, "https://seller.example"):
+            self.assertEqual(self.buyer.post("/v1/tasks", report | {"connector": connector}).outcome, "201")
+            (order,) = actor.get("/v1/tasks").json["subjects"]
+            self.assertEqual(order["tasks"][0]["waiting"], [self.seller.oid("buyer")])
+            self.buyer.write(order["id"], "Any news?").json
+            self.assertEqual(self.actions(self.buyer), ["repair_connector"])
+            actor.write(order["id"], "Repaired").json
+            self.assertEqual(self.actions(self.buyer), [])
+        self.sellers.wait("check the connector")
 
     def test_buyers_hear_of_a_withdrawal_and_everybody_of_a_restore_without_its_list(self) -> None:
         self.seller.contract(self.offer)

@@ -42,6 +42,9 @@ class MailTest(PortalTest):
         member.subscribe(mailbox.channel, **choices).json
         return mailbox
 
+    def actions(self, member: Caller) -> list[str]:
+        return [task["action"] for one in member.get("/v1/tasks").json["subjects"] for task in one["tasks"]]
+
     def enquire(self, text: str = "Hello") -> str:
         """Causes a notice to the provider, and returns its link."""
         thread = f"{self.offer.listing}.{self.seller.oid('buyer')}"
@@ -342,11 +345,25 @@ class Patience(MailTest):
             self.assertEqual([box.count("ate: ") for box in mailboxes], expected)
         self.assertEqual([box.count("Another party is late") for box in mailboxes], [0, 1, 0])
 
+    def test_both_parties_hear_of_a_late_assessment_unless_it_has_a_report(self) -> None:
+        self.portal.start()
+        assessor, paper = self.portal.member("assessor"), self.seller.document()
+        mailboxes = list(map(self.subscribe, (assessor, self.provider, self.exchange)))
+        for title in self.offer.asset, self.offer.product:
+            for name in "assessor", "registrar":
+                self.provider.write(f"{title}.{self.seller.oid(name)}", "Please examine it").json
+        self.seller.submit("regulator", "attest credential @assessor --for compliance --document", paper)
+        self.market.agree(["assessor", "provider"], "attest", "compliance", self.offer.product, "--document", paper)
+        self.assertEqual([self.actions(assessor), self.actions(self.provider)], [["assess"]] * 2)
+        self.portal.sql(f"UPDATE messages SET time_ms = time_ms - {6 * 24 * 3_600_000}")
+        self.seller.advance("--by", "1h")
+        mailboxes[0].wait("Late: ")
+        mailboxes[1].wait("Another party is late: ")
+        self.portal.await_idle()
+        self.assertEqual([box.count("ate: ") for box in mailboxes], [1, 1, 0])
+
 
 class Asking(MailTest):
-    def actions(self, member: Caller) -> list[str]:
-        return [task["action"] for one in member.get("/v1/tasks").json["subjects"] for task in one["tasks"]]
-
     def test_a_refund_request_waits_until_it_is_declined_or_the_price_falls(self) -> None:
         self.portal.start()
         sellers, buyers = map(self.subscribe, (self.provider, self.buyer))

@@ -20,7 +20,8 @@ using Names = std::set<std::string>;
 const Names kPortalStates{"thread.assessment",     "thread.enquiry",         "thread.offer",
                           "thread.refund",         "lost_record.unanswered", "document.missing",
                           "transfer.announced",    "enquiry.open",           "saved_sale.data_certified",
-                          "saved_sale.unassessed", "saved_sale.unlisted"};
+                          "saved_sale.unassessed", "saved_sale.unlisted",    "hosted_files.missing",
+                          "connector.reported"};
 
 void add_states(const std::string& kind, const google::protobuf::Descriptor& message, Names& names,
                 int depth = 0) {

@@ -10,20 +10,33 @@ import { Loading } from "../components/Loading.tsx";
 import { imported } from "../components/lazy.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { isSite, pinnedChainId } from "../connection.ts";
+import { AskButton } from "../documents/AskButton.tsx";
 import { unlockedKeys } from "../identity/keys.ts";
 import { account } from "../identity/site/device.ts";
 import { UnlockKeys } from "../identity/UnlockKeys.tsx";
+import { usePortal } from "../portal/client.ts";
 import { Denied } from "./Denied.tsx";
 import { words } from "./words.ts";
 
 /** Returns the notice to display. `keyFile` names the key that signs. */
 type Action = (client: ConnectorClient, keyFile: string) => Promise<ComponentChildren>;
 
+const faultsOfConnector = ["E_UNAVAILABLE", "E_NOT_FOUND", "E_PROOF"];
+
 /** Runs one action at a time against the connector. If no key is unlocked, it asks for one first. */
 export function useConnector(url: string, subject: string) {
   const say = words();
   const [notice, setNotice] = useState<ComponentChildren>();
   const [isBusy, setBusy] = useState(false);
+
+  const portal = usePortal();
+  const report = portal && subject.startsWith("ct-") && (
+    <AskButton
+      portal={portal}
+      task={{ action: "repair_connector", of: `contract/${subject}`, connector: url }}
+      label={say.report}
+    />
+  );
 
   /** A download may use the key of a site's device. An API key may not, because it must outlive a lost phone. */
   async function run(action: Action, isDownload = false): Promise<void> {
@@ -48,13 +61,17 @@ export function useConnector(url: string, subject: string) {
       if (fault instanceof ApiProblem) {
         setNotice(<Problem problem={fault.problem} />);
       } else if (fault instanceof LedgerError && fault.code !== "E_CONNECT") {
-        setNotice(<Denied {...reportOf(fault)} isFinal />);
+        setNotice([
+          <Denied {...reportOf(fault)} isFinal />,
+          faultsOfConnector.includes(fault.code) && report,
+        ]);
       } else if (fault instanceof LedgerError || signal.aborted) {
-        setNotice(
+        setNotice([
           <Banner tone="down" title={say.unreachable}>
             {say.unreachableWhy(new URL(url).host)}
           </Banner>,
-        );
+          report,
+        ]);
       } else {
         throw fault;
       }

@@ -96,6 +96,7 @@ export const words = inBothLanguages(
       E_NOT_DELIVERED: "Waiting for the provider",
     },
     embedded: "If this app blocks the download, copy the link and open it in a browser.",
+    report: "Report this problem",
     unreachable: "Cannot reach the connector",
     unreachableWhy: (host: string) =>
       `No connector responds at ${host}. Check the address and your connection, or ask the provider.`,
@@ -213,6 +214,7 @@ export const words = inBothLanguages(
       E_NOT_DELIVERED: "等待提供方交付",
     },
     embedded: "如当前应用不允许下载，请复制链接，在浏览器中打开。",
+    report: "报告此问题",
     unreachable: "无法连接到连接器",
     unreachableWhy: (host) => `${host} 上没有连接器响应。请检查地址和网络，或联系提供方。`,
     refusals: {

@@ -8,9 +8,10 @@ import { words } from "../portal/words.ts";
 interface Props {
   readonly portal: Portal;
   readonly task: {
-    readonly action: "upload_document" | "credit_transfer";
+    readonly action: "upload_document" | "credit_transfer" | "repair_connector";
     readonly of?: string;
     readonly digest?: string;
+    readonly connector?: string;
   };
   readonly label: string;
 }

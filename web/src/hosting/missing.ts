@@ -2,12 +2,12 @@ import { nodeAt } from "../api.ts";
 import { canSignHere, pinnedChainId } from "../connection.ts";
 import { portalFor } from "../portal/client.ts";
 
-export type MissingFiles = Readonly<Record<"listing" | "product" | "seller", string>>;
+type MissingFiles = { readonly listing: string };
 
 const timeoutMs = 3000;
 
 /** The listings whose files the exchange's connector should have, but lacks. Empty if it does not respond. */
-export async function missingFiles(exchange?: string): Promise<readonly MissingFiles[]> {
+async function missingFiles(exchange?: string): Promise<readonly MissingFiles[]> {
   const origin = canSignHere && (await portalFor(exchange))?.hosting;
   if (!origin) return [];
   const answer = await fetch(`${origin}/v1/missing`, {

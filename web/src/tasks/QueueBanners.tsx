@@ -4,7 +4,6 @@ import type { Who } from "../api_types.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
 import { lazy } from "../components/lazy.tsx";
-import { missingFiles } from "../hosting/missing.ts";
 import { Organisation } from "../ledger/NameLinks.tsx";
 import { subjectFields } from "../ledger/queries.ts";
 import { useLoaded } from "../loaded.ts";
@@ -16,7 +15,7 @@ import { words } from "./words.ts";
 
 const BuyerBanners = lazy(() => import("../deals/BuyerBanners.tsx"), { isQuiet: true });
 
-/** A grace period, the reader's suspension at an exchange, its missing files and announced seizures, which no count of tasks includes. */
+/** A grace period, the reader's suspension at an exchange and announced seizures, which no count of tasks includes. */
 export function QueueBanners({ queue: { tasks, nowMs }, who }: { queue: Queue; who: Who }) {
   const reader = who.oid;
   const say = words();
@@ -29,7 +28,6 @@ export function QueueBanners({ queue: { tasks, nowMs }, who }: { queue: Queue; w
     [reader],
     { everyMs: 60_000 },
   );
-  const { value: missing = [] } = useLoaded(() => missingFiles(), [reader], { everyMs: 60_000 });
   const graceMs = Number(outage?.grace_until_s ?? 0) * 1000;
   const details = (href: string) => <Button href={href}>{say.details}</Button>;
   return (
@@ -45,23 +43,6 @@ export function QueueBanners({ queue: { tasks, nowMs }, who }: { queue: Queue; w
           <p>{say.suspendedAt(<Organisation oid={member.suspending_exchange} />)}</p>
         </Banner>
       )}
-      {missing
-        .filter(({ seller }) => seller === reader)
-        .map(({ listing, product }) => (
-          <Banner
-            key={listing}
-            tone="warning"
-            title={say.lacksFiles}
-            actions={
-              <>
-                <Button href={to("sell", product)}>{say.openProduct}</Button>
-                {details(to("listing", listing))}
-              </>
-            }
-          >
-            <p>{say.lacksFilesWhy}</p>
-          </Banner>
-        ))}
       {tasks
         .filter(({ kind }) => kind === "seizure")
         .map((task) => (

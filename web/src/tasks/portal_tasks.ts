@@ -20,8 +20,11 @@ export async function loadPortalTasks(oid: string, signal: AbortSignal): Promise
     ledgerTime(signal),
     all.some(({ fields }) => fields.height) ? relatedAttestations(`org/${oid}`, signal) : [],
   ]);
-  const isAnswered = ({ fields: { subject, height } }: Subject) =>
-    reports.some((one) => attestedId(one) === subject && Number(one.last.height) > Number(height));
+  // The portal may be unable to read a confidential report.
+  const isAnswered = ({ id, fields: { height } }: Subject) =>
+    reports.some(
+      (one) => id === `${attestedId(one)}.${one.fields.issuer}` && Number(one.last.height) > Number(height),
+    );
   return answers.flatMap(({ subjects, time_ms }) =>
     tasksIn(
       subjects.filter((one) => !isAnswered(one)),

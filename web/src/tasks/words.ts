@@ -36,9 +36,6 @@ export const words = inBothLanguages(
     reviewKey: "Review key",
     grace: (until: string) =>
       `Because of an outage or emergency stop, response periods that were running last until at least ${until}. Validity periods are not extended.`,
-    lacksFiles: "Upload a product's files again, or delist it",
-    lacksFilesWhy: "The exchange does not have these files, so nobody can buy the product.",
-    openProduct: "Open product",
     suspendedAt: (exchange: Part): Part => [
       "Your organisation is suspended at ",
       exchange,
@@ -88,9 +85,6 @@ export const words = inBothLanguages(
     process: (count) => `办理所选 ${count} 项`,
     reviewKey: "核查密钥",
     grace: (until) => `因服务中断或紧急停用，当时尚未届满的办理期限至少顺延至${until}。各类有效期不顺延。`,
-    lacksFiles: "请重新上传产品文件，或将其下架",
-    lacksFilesWhy: "数据交易机构没有这些文件，因此该产品无法购买。",
-    openProduct: "打开产品",
     suspendedAt: (exchange) => ["本机构已被", exchange, "暂停资格，不能在该交易机构交易。"],
     recovery: (exchange, institution, from) => [
       exchange,

@@ -239,6 +239,21 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     await tab.close();
   });
 
+  test("the buyer reports a connector that does not respond, and waits for its host", async () => {
+    await buyer.route(`${connector.url}/**`, (route) => route.abort());
+    await press(buyer, "获取文件");
+    await press(buyer, "报告此问题");
+    await shows(buyer, "已发送");
+    await inspect(buyer, "report");
+    await buyer.unroute(`${connector.url}/**`);
+    await openPage(buyer, "#/tasks?view=waiting");
+    await buyer.getByRole("row", { name: /检查连接器并答复买方.*exchange-a/ }).waitFor();
+    await inspect(buyer, "waiting");
+    await buyer.setViewportSize({ width: 1280, height: 800 });
+    await buyer.getByRole("link", { name: "检查连接器并答复买方" }).click();
+    await press(buyer, "获取文件");
+  });
+
   test("unchanged data creates no revision, and changed data revision 2", async () => {
     await openPage(seller, `#/sell/${product}`);
     await chooseFolder();
@@ -320,9 +335,10 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     await buyer.getByRole("link", { name: /客流/ }).first().click();
     await shows(buyer, "卖方将文件上传至数据交易机构之前");
     await openPage(seller, "#/tasks");
-    await shows(seller, "请重新上传产品文件，或将其下架");
+    await seller.getByRole("link", { name: "重新上传产品文件，或将其下架" }).waitFor();
+    await inspect(seller, "task");
 
-    await openPage(seller, `#/sell/${product}`);
+    await seller.getByRole("link", { name: "重新上传产品文件，或将其下架" }).click();
     market.write("only.csv", "north,3\n");
     await drop(seller, join(market.directory, "only.csv"));
     await press(seller, "发布修订版");
