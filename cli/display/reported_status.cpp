@@ -4,7 +4,10 @@
 
 #include "cli/display/subject_words.h"
 #include "client/nodes/responses.h"
+#include "client/text/amount.h"
+#include "client/text/columns.h"
 #include "client/text/date_text.h"
+#include "client/text/document_text.h"
 #include "client/text/end_text.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
@@ -115,13 +118,31 @@ std::string reported_freezes(Names& names, const std::string& oid, std::size_t w
   return unverified_rows(sentences, width);
 }
 
-std::string reported_share(Names& names, api::ShareState share, std::size_t width) {
-  const auto status = share.status();
-  if (status != "granted" && status != "suspended") return {};
-  const std::int64_t end_s = share.terms().to_s();
-  if (static_cast<std::int64_t>(names.time_ms() / 1000) < end_s) return {};
-  return unverified_rows(
-      {tr("This grant has EXPIRED. Its last valid day was {}.", date_text(last_valid_text(end_s)))}, width);
+std::string reported_share(api::ShareSubject share, std::size_t width) {
+  if (share.standing() != "expired") return {};
+  const std::string last_day = date_text(last_valid_text(share.fields().terms().to_s()));
+  return unverified_rows({tr("This grant has EXPIRED. Its last valid day was {}.", last_day)}, width);
+}
+
+Result<std::string> add_timeline(NodeClient& client, boost::json::object& subject,
+                                 std::string_view currency) {
+  const auto timeline =
+      api::as<api::Timeline>(client.get("/v1/timelines/" + api::Subject(subject).subject()));
+  if (!timeline) return tr("The timeline is unknown ({}).\n", ledger::name(timeline.error().code));
+  boost::json::array steps;
+  std::vector<std::vector<std::string>> rows;
+  for (const api::TimelineStep& step : timeline->steps()) {
+    steps.push_back(step.json());
+    std::string name = word_or(output_language(), "timeline", step.step(), code_text(step.step()));
+    if (step.has_milestone()) name = with_remark(name, tr("milestone {}", step.milestone()));
+    std::vector<std::string>& row = rows.emplace_back(std::vector{minute_text(step.time_ms()), name});
+    if (step.has_reason()) row.push_back(quoted_text(step.reason()));
+    if (!step.has_amount_minor()) continue;
+    CIRCULA_TRY(const auto amount_minor, step.amount_minor());
+    row.push_back(amount_text(amount_minor, currency));
+  }
+  subject.emplace("timeline", std::move(steps));
+  return tr("\nTimeline\n") + aligned_rows(rows);
 }
 
 }  // namespace circula::cli

@@ -156,8 +156,12 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
                                                      currency_named(shown), names_for_people(names));
     }
   }
-  if (text_at(*object, "kind") == "share")
-    text += reported_share(names, object_at(*object, "fields"), shell.terminal().width());
+  const std::string kind = text_at(*object, "kind");
+  if (kind == "share") text += reported_share(api::ShareSubject(*object), shell.terminal().width());
+  if (kind == "order" || kind == "contract" || kind == "share") {
+    CIRCULA_TRY(const auto timeline, add_timeline(reading.client, *object, currency_named(shown)));
+    text += timeline;
+  }
   if (text_at(*object, "kind") == "org") text += reported_freezes(names, whole, shell.terminal().width());
   CIRCULA_TRY(const auto restriction,
               add_restriction(reading.client, names, text_at(*object, "subject"), *object));

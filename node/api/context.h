@@ -73,6 +73,7 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes import_routes(const ContextPtr& context);
 [[nodiscard]] Routes subject_routes(const ContextPtr& context);
 [[nodiscard]] Routes history_entry_routes(const ContextPtr& context);
+[[nodiscard]] Routes timeline_routes(const ContextPtr& context);
 [[nodiscard]] Routes related_routes(const ContextPtr& context);
 [[nodiscard]] Routes restriction_routes(const ContextPtr& context);
 [[nodiscard]] Routes entitlement_routes(const ContextPtr& context);

@@ -21,7 +21,7 @@ const std::vector<Tag>& tag_table() {
        "Read the current state",
        {"subjects", "state", "related", "titles", "tasks", "duties", "exports", "catalogue", "restrictions",
         "entitlements", "readers"}},
-      {"History", "Read the effects on a subject", {"history", "lines", "movements"}},
+      {"History", "Read the effects on a subject", {"history", "lines", "movements", "timelines"}},
       {"Proofs", "Fetch proofs for offline verification", {"proofs", "receipts", "policy", "voters"}},
       {"Changes", "Follow the ledger", {"changes", "events"}},
       {"Market", "Read market statistics", {"market", "coverage", "unused"}},

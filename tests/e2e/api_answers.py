@@ -107,6 +107,8 @@ def read_subjects(caller):
             if kind != "replay":
                 caller.call(f"get{name}History", id=one)
                 caller.call(f"get{name}Proof", "?history=1", id=one)
+            if kind in ("order", "contract", "share"):
+                caller.call(f"get{name}Timeline", id=one)
             if kind in ("account", "income"):
                 caller.call(f"get{name}Lines", "?limit=1", id=one)
         if kind == "account":

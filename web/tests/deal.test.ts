@@ -1,7 +1,10 @@
 import { readFileSync } from "node:fs";
+import type { JsonObject } from "circula";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { stepsOf } from "../src/pages/deal/steps.ts";
+import type { Step } from "../src/ledger/timeline.ts";
+import { stepsProof } from "../src/pages/deal/steps_proof.ts";
+import type { ProvenEvent } from "../src/proof/checked.ts";
 import { nodes, status, task } from "./answers.ts";
 import { barriers, describePages, problem } from "./browser.ts";
 
@@ -27,10 +30,68 @@ function withTask(next: object, milestone: object = {}) {
   return { ...recorded, "/v1/status": status, "/v1/nodes": nodes, "/v1/tasks": { subjects: [current] } };
 }
 
-test("a deemed acceptance is dated by its deadline, not by its log entry", () => {
-  const rows = [{ seq: "0", index: "9", type: 2203, time_ms: "9000", fields: { milestones: [1] } }];
-  const contract = { ...recorded[subject].fields, milestones: [{ accepted_at_s: "5" }] };
-  expect(stepsOf(rows, contract)).toEqual([{ name: "deemed", ms: 5000, milestone: 1 }]);
+const timeline = `/v1/timelines/${recorded[subject].subject}`;
+
+test("a step matches its proof only if the effect that it cites states it", () => {
+  const key = recorded[subject].subject;
+  const fields = { milestones: [{ amount_minor: "60", accepted_at_s: "5" }, { amount_minor: "40" }] };
+  const eventsOf = (...effects: [number, JsonObject][]) =>
+    effects.map(([type, fields], seq) => ({ seq: String(seq), index: "9", type, fields }));
+  const histories: [ProvenEvent[], Partial<Step>[]][] = [
+    [
+      eventsOf(
+        [1703, { sign: { total_minor: "100" } }],
+        [2203, { milestones: [1] }],
+        [1702, { n: 1, settled_minor: "60", event: "ev-1" }],
+        [1705, { milestones: [2] }],
+      ),
+      [
+        { seq: "0", step: "signed", amount_minor: "100" },
+        { seq: "0", step: "funded", party: "buyer", amount_minor: "100" },
+        { seq: "1", step: "deemed", milestone: 1 },
+        { seq: "2", step: "settled", milestone: 1, amount_minor: "60", event: "ev-1" },
+        { seq: "3", step: "terminated" },
+        { seq: "3", step: "returned", amount_minor: "40" },
+      ],
+    ],
+    [
+      eventsOf(
+        [2501, { status: "open", milestone: 1, opened_at_s: "5" }],
+        [2501, { status: "ruled", milestone: 1, price_minor: "45", refunded_minor: "15", ended_at_s: "5" }],
+      ),
+      [
+        { seq: "0", step: "disputed", milestone: 1 },
+        { seq: "1", step: "ruled", milestone: 1, amount_minor: "45" },
+        { seq: "1", step: "returned", milestone: 1, amount_minor: "15" },
+      ],
+    ],
+  ];
+  const purchase = { ...recorded[subject], fields: { order: id.replace("ct-", "or-") } };
+  const lies: Partial<Step>[] = [
+    { step: "delivered" },
+    { step: "agreed" },
+    { party: "seller" },
+    { milestone: 3 },
+    { amount_minor: "7" },
+    { event: "ev-2" },
+    { reason: "Late" },
+  ];
+  for (const [events, honest] of histories) {
+    const judged = (steps: Partial<Step>[]) =>
+      stepsProof(
+        key,
+        steps.map((step) => ({ subject: key, time_ms: "5000", ...step }) as Step),
+        purchase,
+      ).agrees({ subject: key, version: "1", timeMs: "0", fields, events });
+    expect(judged(honest)).toBe("same");
+    for (const [at, step] of honest.entries()) {
+      expect(judged(honest.toSpliced(at, 1)), step.step).toBe("newer");
+      expect(judged([...honest, step]), step.step).toBe("other");
+      for (const lie of lies) expect(judged(honest.with(at, { ...step, ...lie })), step.step).toBe("other");
+    }
+    expect(judged(honest.with(2, { ...honest[2], time_ms: "9000" }))).toBe("other");
+    expect(judged([...honest, { seq: "4", step: "amended" }])).toBe("older");
+  }
 });
 
 describePages("a deal", (pages) => {
@@ -54,6 +115,18 @@ describePages("a deal", (pages) => {
       "Settled (milestone 1),2026-04-24,,6000.00",
     );
     expect(await barriers(page)).toEqual([]);
+  });
+
+  test("does not match its proof if the node alters a step, and opens without a timeline", async () => {
+    const steps = recorded[timeline].steps.map((one: Step) =>
+      one.step === "settled" ? { ...one, amount_minor: "1" } : one,
+    );
+    const altered = await pages.open(`#/deal/${id}`, { ...answers, [timeline]: { steps } });
+    await altered.locator(".proof-differs").waitFor();
+    await says(
+      await pages.open(`#/deal/${id}`, { ...answers, [timeline]: problem(422, "E_LIMIT") }),
+      "Next step: Deliver",
+    );
   });
 
   test("links a settlement for the seller, but not for the buyer, who cannot read it", async () => {

@@ -19,7 +19,7 @@ const kinds = [
 ];
 const templates = Object.fromEntries(kinds.map((kind) => [kind, read(`definitions/documents/${kind}.html`)]));
 
-/** @typedef {Record<string, object> & { standards: object }} Lists */
+/** @typedef {Record<string, object> & { standards: object, timeline: object }} Lists */
 /** @type {{ coded: string[], ends: string[], en: Lists, zh: Lists }} */
 const { coded, ends, en, zh } = JSON.parse(read("definitions/documents/words.json"));
 const shared = ["rights", "subjects", "terms", "task_actions", "task_outcomes", "purposes", "categories"];
@@ -30,7 +30,8 @@ const [enTerms, zhTerms] = lists((list) => shared.includes(list) && !list.starts
 const [enTasks, zhTasks] = lists((list) => list.startsWith("task_"));
 const isStory = (/** @type {string} */ list) => list.startsWith("story_");
 const [enStory, zhStory] = lists(isStory);
-const [enWords, zhWords] = lists((list) => !shared.includes(list) && !isStory(list) && list !== "standards");
+const separate = [...shared, "standards", "timeline"];
+const [enWords, zhWords] = lists((list) => !separate.includes(list) && !isStory(list));
 /** @param {unknown} value */
 const written = (value) => JSON.stringify(value, undefined, 2);
 
@@ -46,6 +47,10 @@ export const ledgerTerms = {
   en: { ...basicTerms.en, ...taskTerms.en },
   zh: { ...basicTerms.zh, ...taskTerms.zh },
 } as const;`,
+);
+writeModule(
+  "timeline_words",
+  `export const timelineWords = ${written({ en: en.timeline, zh: zh.timeline })};`,
 );
 writeModule("story_words", `export const storyWords = ${written({ en: enStory, zh: zhStory })} as const;`);
 writeModule(

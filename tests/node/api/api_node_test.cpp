@@ -209,6 +209,7 @@ TEST_F(ApiNode, the_page_for_people_names_every_route) {
       if (pattern.starts_with(family) && pattern.ends_with("*}")) pattern = family + "{kind}/{id…}";
     }
     if (pattern.starts_with("/v1/movements/")) pattern = "/v1/movements/account/{id…}";
+    if (pattern.starts_with("/v1/timelines/")) pattern = "/v1/timelines/{kind}/{id}";
     if (pattern == "/tile/{tile*}") pattern = "/tile/{L}/{N}";
     EXPECT_NE(page.str().find(std::string(to_string(route.method)) + " " + pattern), std::string::npos)
         << to_string(route.method) << " " << pattern;

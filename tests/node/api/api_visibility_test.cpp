@@ -198,6 +198,8 @@ class ApiVisibility : public testing::ApiServer {
     }
     for (const std::string name : {"account", "income"})
       all["GET /v1/lines/" + name + "/{id*}"] = subject("/v1/lines/", name);
+    for (const std::string name : {"order", "contract", "share"})
+      all["GET /v1/timelines/" + name + "/{id*}"] = subject("/v1/timelines/", name);
     all["GET /v1/movements/account/{id*}"] = subject("/v1/movements/", "account");
     return all;
   }

@@ -25,6 +25,7 @@ export { outcomes } from "../generated/outcomes.ts";
 export { standardTitles } from "../generated/standards.ts";
 export { taskTerms } from "../generated/task_terms.ts";
 export { textLimits } from "../generated/text_limits.ts";
+export { timelineWords } from "../generated/timeline_words.ts";
 export { currencyDecimals, objectKinds } from "../generated/values.ts";
 export { readTerms } from "../income/ledger_terms.ts";
 export { provenTerms } from "../income/proven_agreements.ts";

@@ -32,12 +32,13 @@ import { listed } from "../../listed.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { AllProofs } from "../../proof/AllProofs.tsx";
-import { historyProof, valueProof } from "../../proof/same.ts";
+import { valueProof } from "../../proof/same.ts";
 import { CancelButton, RefundButton } from "../../refunds/buttons.tsx";
 import { History } from "./History.tsx";
 import { Licence } from "./Licence.tsx";
 import { type Deal as LoadedDeal, loadDeal } from "./load.ts";
 import { Milestones } from "./Milestones.tsx";
+import { stepsProof } from "./steps_proof.ts";
 import { Usage } from "./Usage.tsx";
 
 const RefundDialog = lazy(() => import("../../refunds/Dialog.tsx"));
@@ -105,7 +106,7 @@ export default function Deal({ path: [id = "", step, part], query, who }: PagePr
 }
 
 function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; reload: () => void }) {
-  const { order, contract, licence, terms, milestones, histories, status } = deal;
+  const { order, contract, licence, terms, milestones, status } = deal;
   const tasks = deal.tasks.filter(({ upcoming }) => !upcoming);
   const say = words();
   const own = tasks.find(({ actors, optional, blocked }) => actors.includes(reader) && !optional && !blocked);
@@ -117,7 +118,8 @@ function Content({ deal, reader, reload }: { deal: LoadedDeal; reader: string; r
     licence,
     ...(deal.metering?.subjects ?? []),
   ].filter((subject) => subject !== undefined);
-  const proofs = [...subjects.map(valueProof), ...histories.map(historyProof)];
+  const histories = deal.sources.map((key) => stepsProof(key, deal.timeline.steps, contract));
+  const proofs = [...subjects.map(valueProof), ...histories];
   const sales = deal.isForForum ? [] : milestones.flatMap(({ event }) => (event ? `event/${event}` : []));
   const current = milestones.findIndex(({ status }) => isInProgress(status)) + 1 || milestones.length;
   const side = sideOf(deal, reader);

@@ -13,7 +13,6 @@ import { anyDocument } from "../../draft/new_record.ts";
 import { amountColumn, textColumn } from "../../ledger/columns.tsx";
 import { type Milestone, monthOf } from "../../ledger/deal/contract.ts";
 import { disputeAbout } from "../../ledger/deal/disputed.ts";
-import { deliversFolder } from "../../ledger/deal/folder_delivery.ts";
 import { isSubscription, periodEnd } from "../../ledger/deal/subscription.ts";
 import { words as dealWords } from "../../ledger/deal/words.ts";
 import { words as meteringWords } from "../../ledger/metering/words.ts";
@@ -25,10 +24,8 @@ import { type Deal, mayOpenSales } from "./load.ts";
 type Row = Milestone & { readonly number: number };
 
 /** Until the first delivery, the ledger does not show whether the seller publishes a folder. */
-const subscribes = ({ unit, licence, metering, histories }: Deal) =>
-  !metering &&
-  isSubscription(unit, licence?.fields.terms?.modes) &&
-  deliversFolder(histories.at(-1)) !== false;
+const subscribes = ({ unit, licence, metering, isFolder }: Deal) =>
+  !metering && isSubscription(unit, licence?.fields.terms?.modes) && isFolder !== false;
 
 function periodName({ number, due_s }: Row, { contract }: Deal): string {
   const say = dealWords().subscription;

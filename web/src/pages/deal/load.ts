@@ -1,18 +1,20 @@
 import type { Shape } from "circula";
+import { isKeyOf } from "circula/internal";
 import { ApiProblem } from "../../api.ts";
 import type { Subject } from "../../api_types.ts";
 import { type DealTask, dealTasks } from "../../deals/tasks.ts";
 import { disputesOf } from "../../disputes/dispute.tsx";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import type { Dispute, DisputeFields } from "../../ledger/deal/disputed.ts";
+import { deliversFolder } from "../../ledger/deal/folder_delivery.ts";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { orderedProduct } from "../../ledger/deal/quantity.ts";
-import { type History, historyOf } from "../../ledger/history.ts";
+import { historyOf } from "../../ledger/history.ts";
 import { ifReadable, ledgerTime, readSubject } from "../../ledger/queries.ts";
 import { standingOf } from "../../ledger/standing.ts";
+import { type Steps, timelineOf } from "../../ledger/timeline.ts";
 import { loadMetering, type Metering } from "./load_metering.ts";
-import type { StepFields } from "./steps.ts";
 
 type Order = Shape<"OrderState">;
 
@@ -22,13 +24,17 @@ export interface Deal {
   readonly status: string;
   readonly number: string;
   readonly unit: Shape<"ProductUnit"> | undefined;
+  /** Absent until a product that is priced by the month has been delivered. */
+  readonly isFolder: boolean | undefined;
   /** Absent for a reported deal, and for the arbitrator. */
   readonly order: Subject<Order> | undefined;
   /** Absent until an order has become one. */
   readonly contract: Subject<Contract> | undefined;
   readonly licence: Subject<Shape<"LicenceState">> | undefined;
-  /** Of the listing, the order and the contract. */
-  readonly histories: readonly History<StepFields>[];
+  /** The keys of the listing, the order, the contract and its disputes. */
+  readonly sources: readonly string[];
+  /** Only the steps that cite a source, whose proof checks them. */
+  readonly timeline: Steps;
   /** The reader is the arbitrator, who cannot open the revenue events. */
   readonly isForForum: boolean;
   /** Absent if the deal cannot have any. */
@@ -55,30 +61,35 @@ export async function loadDeal(id: string, reader: string | undefined, signal: A
   const latest = contract ?? named;
   if (!latest) throw new ApiProblem({ code: "E_NOT_FOUND", title: "", status: 404 });
   const { subject: key, fields: terms } = latest;
-  const [order, licence, nowMs, pending] = await Promise.all([
+  const [order, licence, nowMs, pending, timeline] = await Promise.all([
     named ?? (orderId ? ifReadable(read<Order>(`order/${orderId}`)) : undefined),
     orderId ? read<Shape<"LicenceState">>(`licence/${contract.id.replace("ct-", "lc-")}`) : undefined,
     ledgerTime(signal),
     loadTasks<Partial<Contract>>({ of: key }, signal),
+    timelineOf(key, signal),
   ]);
-  const subjects = [
+  const current = pending.find(({ subject }) => subject === key);
+  const disputes = orderId ? await disputesOf(key, signal) : undefined;
+  const unit = order && (await orderedProduct(order.fields, signal))?.unit;
+  const sources = [
     order && `listing/${order.fields.listing}`,
     order && `order/${order.id}`,
     contract && `contract/${contract.id}`,
+    ...(disputes ?? []).map(({ id }) => `dispute/${id}`),
   ].filter((subject) => subject !== undefined);
-  const histories = await Promise.all(subjects.map((subject) => historyOf<StepFields>(subject, signal)));
-  const current = pending.find(({ subject }) => subject === key);
-  const disputes = orderId ? await disputesOf(key, signal) : undefined;
+  const steps = timeline.steps.filter(({ subject }) => sources.some((source) => isKeyOf(source, subject)));
   return {
     terms,
     status: standingOf(latest),
     number: orderNumber(latest),
-    unit: order && (await orderedProduct(order.fields, signal))?.unit,
+    unit,
+    isFolder: unit === "month" ? deliversFolder(await historyOf(key, signal)) : undefined,
     order,
     contract,
     licence,
     metering: await loadMetering(order?.fields, contract, signal),
-    histories: histories.filter((history) => history !== undefined),
+    sources,
+    timeline: { ...timeline, steps },
     isForForum: Boolean(orderId) && !order,
     disputes,
     tasks: await dealTasks(pending, reader, signal),

@@ -10,18 +10,19 @@ import { FileCheck } from "../../components/FileCheck.tsx";
 import { Columns, Disclosure, Section } from "../../components/Layout.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { Problem } from "../../components/Problem.tsx";
 import { Table } from "../../components/Table.tsx";
-import { Timeline, type TimelineEvent } from "../../components/Timeline.tsx";
+import { Timeline } from "../../components/Timeline.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { GetData } from "../../delivery/GetData.tsx";
 import { Documents } from "../../documents/Documents.tsx";
 import { organisationColumn } from "../../ledger/columns.tsx";
-import { type HistoryRow, historyOf } from "../../ledger/history.ts";
 import { Organisation, TitleName } from "../../ledger/NameLinks.tsx";
 import { readSubject } from "../../ledger/queries.ts";
 import type { Duty } from "../../ledger/security/duties.ts";
 import { dutyColumns } from "../../ledger/security/duty_columns.tsx";
 import { objectAddress } from "../../ledger/subject_address.ts";
+import { stepName, timelineOf } from "../../ledger/timeline.ts";
 import { useLoaded } from "../../loaded.ts";
 import { ThreadPanel } from "../../messages/ThreadPanel.tsx";
 import { SubjectProof } from "../../proof/Proof.tsx";
@@ -44,42 +45,16 @@ async function load(id: string, signal: AbortSignal) {
     signal,
   });
   const conditions = await loadConditions(request.fields, signal);
-  const history = await historyOf<RequestFields>(request.subject, signal);
-  return { request, duties, conditions, changes: history?.rows ?? [] };
+  return { request, duties, conditions, timeline: await timelineOf(request.subject, signal) };
 }
 
 /** The ledger permits at most one of these at a time. */
 const nextSteps = ["grant", "complete", "provided", "corrected"] as const;
 const otherSteps = ["refuse", "ask", "extend", "correct", "suspend", "resume", "end"] as const;
 
-/** Each change contains the whole request. */
-function eventsOf(changes: readonly HistoryRow<RequestFields>[]): TimelineEvent[] {
-  const { events } = words();
-  return changes.flatMap(({ fields: now, time_ms }, at) => {
-    const before: Partial<RequestFields> = changes[at - 1]?.fields ?? {};
-    const steps = ["requested", "asked", "completed", "refused", "granted", "provided", "ended"] as const;
-    const step = steps.find((one) => timeMs(now[`${one}_at_s`]) !== timeMs(before[`${one}_at_s`]));
-    const event = (title: string, detail?: string) => ({
-      title,
-      at: time_ms,
-      detail: detail && <UserText text={detail} />,
-    });
-    if (step)
-      return event(events[step], ["asked", "refused", "ended"].includes(step) ? now.reason : undefined);
-    if (now.status === "suspended" && before.status !== "suspended")
-      return event(events.suspended, now.reason);
-    if (before.status === "suspended" && now.status !== "suspended") return event(events.resumed);
-    const { defect, response, corrected_at_s } = now.correction ?? {};
-    if (now.corrections !== before.corrections) return event(events.defect, defect);
-    return timeMs(corrected_at_s) !== timeMs(before.correction?.corrected_at_s)
-      ? event(events.corrected, response)
-      : [];
-  });
-}
-
 type DetailsProps = Awaited<ReturnType<typeof load>> & { who: Who; reload: () => void };
 
-function Details({ request, duties, conditions, changes, who, reload }: DetailsProps) {
+function Details({ request, duties, conditions, timeline, who, reload }: DetailsProps) {
   const say = words();
   const { id, fields } = request;
   const { name = "", catalogue = "", provider = "", receiver = "", decided_by } = fields;
@@ -90,7 +65,11 @@ function Details({ request, duties, conditions, changes, who, reload }: DetailsP
       style: at < nextSteps.length ? "primary" : undefined,
     }),
   );
-  const events = eventsOf(changes);
+  const events = timeline.steps.map((step) => ({
+    title: stepName(step),
+    at: step.time_ms,
+    detail: step.reason && <UserText text={step.reason} />,
+  }));
   const documents = new Map(
     (["document", "supplement", "basis"] as const).map((field) => [
       fields[field]?.digest ?? "",
@@ -99,7 +78,7 @@ function Details({ request, duties, conditions, changes, who, reload }: DetailsP
   );
   const history = (
     <Section title={say.history}>
-      <Timeline events={events} />
+      {timeline.problem ? <Problem problem={timeline.problem} /> : <Timeline events={events} />}
       <a href={objectAddress(request.subject)}>{say.allRecords}</a>
     </Section>
   );

@@ -6,6 +6,7 @@ import { EmptyState } from "../../components/EmptyState.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
 import { dayColumn, nameColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { relatedTo } from "../../ledger/queries.ts";
+import { stepName } from "../../ledger/timeline.ts";
 import { useLoaded } from "../../loaded.ts";
 import { type RequestFields, type Request as Row, stageOf, stageTones, timeMs } from "../../sharing/stage.ts";
 import { words } from "../../sharing/words.ts";
@@ -50,7 +51,7 @@ export function Requests({ of, side }: Props) {
             csv: (row) => say.stages[stageOf(row)],
           },
           {
-            ...dayColumn<Row>(say.events.requested, ({ fields }) => timeMs(fields.requested_at_s)),
+            ...dayColumn<Row>(stepName({ step: "requested" }), ({ fields }) => timeMs(fields.requested_at_s)),
             isMinor: true,
           },
           dayColumn(say.due, (row) => due(row) && rank(row) - 1),
