@@ -6,6 +6,7 @@
 #include "ledger/approvals/approval.pb.h"
 #include "ledger/format/common.pb.h"
 #include "ledger/metering/usage.h"
+#include "ledger/money/payout_request.pb.h"
 #include "ledger/trade/acceptance.h"
 #include "node/api/fields.h"
 #include "node/api/readable.h"
@@ -23,6 +24,12 @@ constexpr std::string_view kDocumentFields[] = {"basis",    "document", "evidenc
                                                 "findings", "invoice",  "licence",    "offer",
                                                 "process",  "schema",   "supplement", "text"};
 
+// A payout's `account` only refers to a registered one, or is typed text.
+bool is_document(const FieldDescriptor& field) {
+  return std::ranges::count(kDocumentFields, field.name()) != 0 ||
+         field.containing_type() == ledger::proto::PayoutAccount::descriptor();
+}
+
 void add_documents(const Message& message, std::vector<Document>& found) {
   const google::protobuf::Reflection& reflection = *message.GetReflection();
   std::vector<const FieldDescriptor*> fields;
@@ -36,8 +43,7 @@ void add_documents(const Message& message, std::vector<Document>& found) {
       const auto* digest = google::protobuf::DynamicCastToGenerated<ledger::proto::DataDigest>(&part);
       if (digest == nullptr) {
         add_documents(part, found);
-      } else if (std::ranges::count(kDocumentFields, field->name()) != 0 &&
-                 std::ranges::count(found, digest->digest(), &Document::digest) == 0) {
+      } else if (is_document(*field) && std::ranges::count(found, digest->digest(), &Document::digest) == 0) {
         found.push_back({digest->digest(), field->name()});
       }
     }

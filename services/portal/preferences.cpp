@@ -186,7 +186,14 @@ Answer list_key_names(const Call& call) {
     for (auto row = sql.query("SELECT * FROM key_names WHERE oid = ?", call.caller.oid); row.executeStep();)
       keys.push_back(
           boost::json::object{{"public_key", text_in(row, "public_key")}, {"name", text_in(row, "name")}});
-    return json_response({{"keys", std::move(keys)}});
+    boost::json::array accounts;
+    for (const std::string& id :
+         sql.texts("SELECT id FROM accounts WHERE oid = ? AND is_approved", call.caller.oid)) {
+      const SiteAccount account = *find_account(sql, id);
+      accounts.push_back(
+          boost::json::object{{"name", account.name}, {"mail", account.mail}, {"keys", account.keys}});
+    }
+    return json_response({{"keys", std::move(keys)}, {"accounts", std::move(accounts)}});
   });
 }
 

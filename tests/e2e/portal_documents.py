@@ -104,6 +104,16 @@ class Documents(PortalTest):
         own = self.rival.upload(self.file, "Guess.pdf").json
         self.assertEqual((own["name"], own["uploaded_by"]), ("Guess.pdf", self.seller.oid("vendor-b")))
 
+    def test_only_the_parties_of_a_bank_account_open_its_details(self) -> None:
+        self.file.write_text("HARBOUR_DATA|ICBC|622200004711")
+        self.seller.submit("provider", "payout-account register --bank ICBC --last-four 4711 --details", self.file)
+        self.digest = salted(self.file)
+        self.provider.upload(self.file, salt=Path(f"{self.file}.salt").read_text().strip()).json
+        accounts = f"payout_accounts/{self.seller.oid('provider')}@{self.seller.oid('exchange-a')}/CNY"
+        self.assert_opens(self.portal.member("bank"), accounts)
+        self.assert_closed(self.rival, accounts, "E_NOT_PARTY")
+        self.assert_closed(self.rival)
+
     def test_a_signature_request_discloses_its_makers_upload(self) -> None:
         self.provider.upload(self.file).json
         draft = self.seller.contract_draft(self.offer, self.file)

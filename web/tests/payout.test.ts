@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { nodes, status, subject } from "./answers.ts";
-import { barriers, describePages, problem, waitMs } from "./browser.ts";
+import { barriers, describePages, waitMs } from "./browser.ts";
 import { expectRows } from "./rows.ts";
 
 const payee = "919900000000000106";
@@ -10,7 +10,7 @@ const orderedAtS = Number(status.ledger_time_ms) / 1000 - 3600;
 
 /** The payee has 9,800 CNY available, and requested 100 CNY an hour ago. */
 const answers = {
-  "/v1/status": status,
+  "/v1/status": { ...status, rules: { in_force: 4 } },
   "/v1/nodes": nodes,
   "/v1/clock": { ledger_time_ms: status.ledger_time_ms, clock: "wall" },
   "/v1/whoami": { oid: payee, name: "Harbour Data", kinds: ["provider"], reads: "own" },
@@ -20,7 +20,12 @@ const answers = {
   }),
   [`/v1/subjects/org/${payee}`]: subject(`org/${payee}`, { kinds: ["provider"] }),
   [`/v1/subjects/account/avail/${place}`]: subject(`account/avail/${place}`, { balance_minor: "980000" }),
-  [`/v1/subjects/payout_accounts/${place}`]: problem(404, "E_NOT_FOUND"),
+  [`/v1/subjects/payout_accounts/${place}`]: subject(`payout_accounts/${place}`, {
+    accounts: ["confirmed", "withdrawn", "registered"].map((state, at) => ({
+      account: { suite: 1, salted: true, digest: "ab".repeat(32) },
+      ...{ bank_name: "ICBC", last_four: `471${at}`, status: state, counts_from_s: "0" },
+    })),
+  }),
   "/v1/related": (query: URLSearchParams) => ({
     subjects: [],
     next: query.get("kind") === "payout" ? "/v1/related?cursor=2" : undefined,
@@ -43,16 +48,12 @@ describePages("a payout", (pages) => {
     const page = await open();
     await page.locator(".facts", { hasText: /Available balance9,800\.00\sCNY/ }).waitFor();
     const amount = page.getByLabel("Amount");
-    expect(await amount.inputValue()).toBe("");
-    await page.getByRole("button", { name: "Whole balance" }).click();
     expect(await amount.inputValue()).toBe("9800.00");
     await amount.fill("9800.01");
     await page.getByText(/no more than your available balance of 9,800\.00\sCNY/).waitFor();
     await amount.fill("1,5");
     await page.getByRole("button", { name: "Review" }).click();
     await page.getByText("such as 12500").waitFor();
-    await page.getByLabel("Bank account").fill("工商银行");
-    await page.getByText("Enter the full account number.").waitFor();
     await amount.fill("0");
     await page.getByText("greater than zero").waitFor();
     await amount.fill("300万");
@@ -66,7 +67,6 @@ describePages("a payout", (pages) => {
   const openAt = (at: string, given: object = {}) =>
     pages.open(`#/sign-in/abc?next=${encodeURIComponent(at)}`, {
       ...answers,
-      "/v1/status": { ...status, rules: { in_force: 4 } },
       "/v1/subjects/config/chain": subject("config/chain", {}),
       "/v1/related": (query: URLSearchParams) => ({
         subjects: query.get("kind") === "account" ? [answers[`/v1/subjects/account/avail/${place}`]] : [],
@@ -89,7 +89,7 @@ describePages("a payout", (pages) => {
     await expectRows(page, "Registered bank accounts", [
       /4710.*Awaiting/,
       /4711.*Usable from/,
-      /4712.*Usable$/,
+      /4712.*Usable ?Remove$/,
     ]);
   });
 
@@ -139,20 +139,14 @@ describePages("a payout", (pages) => {
     await choices.first().waitFor();
     expect(await choices.count()).toBe(2);
     await choices.first().click();
-    await page.getByRole("button", { name: "Whole balance" }).click();
     expect(await page.getByLabel("Amount").inputValue()).toBe("9800.00");
   });
 
-  test("goes to an account that the payee has registered, if there is one", async () => {
-    const accounts = ["confirmed", "withdrawn"].map((state, at) => ({
-      account: { suite: 1, salted: true, digest: "ab".repeat(32) },
-      ...{ bank_name: "ICBC", last_four: `471${at}`, status: state },
-    }));
-    const key = `payout_accounts/${place}`;
-    const page = await open({ [`/v1/subjects/${key}`]: subject(key, { accounts }) }, "zh");
+  test("goes only to an account that the bank has confirmed", async () => {
+    const page = await open({}, "zh");
     const choices = page.getByLabel("银行账户").locator("option");
     await choices.getByText("ICBC 4710").waitFor({ state: "attached" });
-    expect(await choices.allInnerTexts()).toEqual(["选择", "ICBC 4710"]);
+    expect(await choices.allInnerTexts()).toEqual(["ICBC 4710"]);
     expect(await barriers(page)).toEqual([]);
   });
 });

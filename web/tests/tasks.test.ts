@@ -60,7 +60,7 @@ test("every wait has a label, and a screen that is a page or a task form", () =>
   }
 });
 
-test.each(formActions.filter((action) => action !== "renew_attestation"))(
+test.each(formActions.filter((action) => !["renew_attestation", "confirm_account"].includes(action)))(
   "every response to %s supplies the required fields of an existing form",
   (action) => {
     const all = [...responses(action), ...responses(action, "decision/00", 1)];

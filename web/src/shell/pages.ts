@@ -11,6 +11,7 @@ export const pages: Readonly<Record<string, Page>> = {
   assessments: () => import("../pages/assessments/Assessments.tsx"),
   "asset-report": () => import("../pages/asset-report/AssetReport.tsx"),
   balance: () => import("../pages/balance/Balance.tsx"),
+  "bank-account": () => import("../pages/payout/Register.tsx"),
   block: () => import("../pages/activity/Block.tsx"),
   "buyer-home": () => import("../pages/orders/BuyerHome.tsx"),
   case: () => import("../pages/case/Case.tsx"),

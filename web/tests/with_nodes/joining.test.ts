@@ -375,7 +375,7 @@ describe.skipIf(!chromiumPath || !program)(
       await press(officer, "Save");
       await officer.getByRole("button", { name: /^Revoke: Spare <key>/ }).click();
       await confirm(officer);
-      await press(officer, "Back to keys");
+      await press(officer, "Back");
       await officer.getByRole("row", { name: /^Finance Spare <key> .* Revoked/ }).waitFor();
       expect(await officer.getByRole("cell", { name: basename(backup) }).count()).toBe(2);
       await inspect(officer, "keys");

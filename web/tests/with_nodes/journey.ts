@@ -12,7 +12,19 @@ import { newPerson } from "./people.ts";
 import { addPayee, applyToSell, continueSelling, fillOffer, fillProduct } from "./selling.ts";
 import { orderProduct } from "./shopping.ts";
 import { confirm, openFromInbox, signFromInbox } from "./signing.ts";
-import { attach, completeTask, openPage, openTask, recordDeposit, requestPayout, review } from "./tasks.ts";
+import {
+  attach,
+  completeTask,
+  confirmAccountButton,
+  enterBankAccount,
+  openAccountTask,
+  openPage,
+  openTask,
+  recordDeposit,
+  requestPayout,
+  review,
+  saveDetails,
+} from "./tasks.ts";
 
 interface Words {
   locale: "en-GB" | "zh-CN";
@@ -97,6 +109,16 @@ async function journey({ locale, data, name, settled }: Words): Promise<void> {
   await openPage(buyer, deal);
   await buyer.locator(".page-header .badge", { hasText: settled }).waitFor();
 
+  await openPage(provider, "#/bank-account");
+  await provider.getByText(/No portal is in use|当前未使用门户/).waitFor();
+  await enterBankAccount(provider, "6222 0000 4711");
+  const details = await saveDetails(provider, market.directory);
+  await confirm(provider);
+  await openAccountTask(bank);
+  await bank.locator("main [type=file]").setInputFiles(details);
+  await confirmAccountButton(bank).click();
+  await confirm(bank);
+  run("exchange-a", "clock advance --by 1d");
   await requestPayout(provider);
   await completeTask(bank, "pay");
 

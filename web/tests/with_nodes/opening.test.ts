@@ -74,7 +74,7 @@ describe.skipIf(!operator)("a new exchange (needs tests/deployment)", { timeout:
   test("sells a stranger's file to a stranger", async () => {
     const staff = await signInAsStaff();
     const [seller] = await admit(staff, "seller", /出售自有数据/);
-    await seller.waitForURL(/payout-account/);
+    await seller.waitForURL(/bank-account/);
     await openPage(seller, "#/sell");
     await seller.getByLabel("数据不含个人信息").check();
     await field(seller, "上传文件").setInputFiles(textFile(`${product}.csv`, data));

@@ -12,11 +12,12 @@ import {
   attach,
   bankReference,
   completeTask,
+  confirmAccountButton,
   enterDeposits,
+  openAccountTask,
   openPage,
   openTask,
   recordDeposit,
-  requestPayout,
   review,
 } from "./tasks.ts";
 
@@ -421,16 +422,22 @@ describeChain(
         "merchant",
         `payout-account register --exchange @exchange-a --details ${details} --bank ICBC --last-four 4711`,
       );
-      await completeTask(bank, "confirm_account", async (page) => {
-        await page.getByText("ICBC 4711").waitFor();
-        await page.getByLabel("Account holder and number").fill("6222 4711");
-        await page.locator("form [type=file]").setInputFiles(join(market.directory, `${details}.salt`));
-      });
+      await openAccountTask(bank);
+      const choose = (name: string) =>
+        bank
+          .locator("main [type=file]")
+          .setInputFiles([name, `${details}.salt`].map((one) => join(market.directory, one)));
+      await choose(file("6223 4711"));
+      await bank.getByText("These details do not match the registration.").waitFor();
+      expect(await confirmAccountButton(bank).count()).toBe(0);
+      await choose(details);
+      await confirmAccountButton(bank).click();
+      await confirm(bank);
       expect(run("bank", "tasks --json")).not.toContain("confirm_account");
     });
 
     test("the bank confirms payouts in a batch, and records returns", async () => {
-      await requestPayout(seller, "100");
+      submit("provider", "payout order --amount 100.00 --account OperatingAccount62224711");
       for (const amount of ["200.00", "50.00"])
         submit("provider", `payout order --amount ${amount} --account main`);
       advance("7d"); // a seller's first payout waits

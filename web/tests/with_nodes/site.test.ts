@@ -9,6 +9,7 @@ import { useDeployment } from "./site/deployment.ts";
 import journey from "./site/journey.ts";
 import members from "./site/members.ts";
 import oldBrowser from "./site/old_browser.ts";
+import people from "./site/people.ts";
 import released from "./site/released.ts";
 import shopping from "./site/shopping.ts";
 import visitor from "./site/visitor.ts";
@@ -22,6 +23,7 @@ describe.skipIf(!program || !chromiumPath)("site (needs CIRCULA_BIN)", { timeout
   describe("visitor", visitor);
   describe("shopping", shopping); // while the exchange has only one key of each kind
   describe("existing members", members);
+  describe("people", people);
   describe("Chromium 102", oldBrowser);
   describe("release 0.5.0", released);
   if ("CIRCULA_BENCHMARK" in process.env) describe.each(["ed25519", "sm2"])("benchmark with %s", benchmark);

@@ -1,4 +1,5 @@
 // Tasks, deposits and payout requests, in either language. A task is identified by the node's code for its action.
+import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { confirm } from "./signing.ts";
 
@@ -77,14 +78,40 @@ export async function recordDeposit(page: Page, deposit: Deposit): Promise<void>
   await confirm(page);
 }
 
-/** Requests the whole available balance, unless `amount` is given. */
-export async function requestPayout(page: Page, amount?: string): Promise<void> {
-  await openPage(page, "#/payouts");
-  await page.locator("main .primary").click();
-  await page.getByLabel(/^(Bank account|银行账户)$/).fill("Operating account 6222 4711");
-  if (amount) await page.getByLabel(/^(Amount|金额)$/).fill(amount);
-  else await page.getByRole("button", { name: /^(Whole balance|全部余额)$/ }).click();
+/** Completes the open form for a bank account, up to its review. */
+export async function enterBankAccount(page: Page, number: string): Promise<void> {
+  await page.getByLabel(/^(Bank name|开户行)$/).fill("工商银行");
+  await page.getByLabel(/^(Account number|账号)$/).fill(number);
   await review(page);
-  await page.locator(".draft").getByText("Operating account 6222 4711").waitFor();
+}
+
+/** Saves the details and their salt, which a registration offers if no portal takes them. */
+export async function saveDetails(page: Page, directory: string): Promise<string[]> {
+  const paths: string[] = [];
+  for (const name of [/\.txt$/, /\.salt$/]) {
+    const [file] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("button", { name }).click(),
+    ]);
+    const path = join(directory, file.suggestedFilename());
+    await file.saveAs(path);
+    paths.push(path);
+  }
+  return paths;
+}
+
+export async function openAccountTask(bank: Page): Promise<void> {
+  await openPage(bank, "#/tasks");
+  await bank.locator("tr a[href$='/confirm_account']").first().click();
+}
+
+export const confirmAccountButton = (bank: Page) =>
+  bank.getByRole("button", { name: /^(Confirm account|确认账户)$/ });
+
+/** Requests the whole available balance, from the page Balance. */
+export async function requestPayout(page: Page): Promise<void> {
+  await openPage(page, "#/balance");
+  await page.locator("main a[href='#/payout']").click();
+  await review(page);
   await confirm(page);
 }

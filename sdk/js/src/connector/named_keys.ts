@@ -10,6 +10,8 @@ export interface NamedKey {
   readonly name: string;
   readonly issued_s: string;
   readonly expires_s: string;
+  /** The public key that signed it, in hex. Revoking that key ends this one. */
+  readonly signer?: string;
 }
 
 /** Returns the API key. `name` has up to 60 bytes. */

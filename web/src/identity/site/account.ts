@@ -117,7 +117,11 @@ export async function resume(): Promise<void> {
       fields.oid === session.oid && keyStatus(fields, Number(status.ledger_time_ms)) === "active",
   );
   const active = session.keys.filter(({ public_key }) => valid.some(({ id }) => id === public_key));
-  const isReady = registered.length === ids.length && !keys.some(({ usage }) => usage === "officer");
+  // A colleague's role can leave the later keys unregistered.
+  const required = session.application?.kind === "join" ? ids : ids.slice(0, 1);
+  const isReady =
+    required.every((key) => registered.some(({ id }) => id === key)) &&
+    !keys.some(({ usage }) => usage === "officer");
   const signsIn = isReady && system && active.some(({ usage }) => usage === "system");
   clearInterval(watcher);
   watcher = setInterval(watchDevice, watchMs);
@@ -171,18 +175,23 @@ export const signingKeysIn = ({ keys }: Vault) =>
     ({ key, usage }) => usage !== "system" && account()?.active.some((one) => one.public_key === key),
   );
 
+const isViewer = () =>
+  account()
+    ?.active.map(({ usage }) => usage)
+    .join() === "system";
+
 export async function unlockVault(vault: Vault): Promise<void> {
   // If a renewal has failed, the device signs in again, so that no token of a signing key is stored.
   if (!sessionToken()) await resume();
   const keys = signingKeysIn(vault);
-  if (keys.length === 0) throw new InputError("password", words().revoked);
+  if (keys.length === 0) throw new InputError("password", isViewer() ? words().onlyViews : words().revoked);
   await (sessionToken() ? unlockRegistered : signInWith)(keys);
 }
 
 /** The password that has opened `vault` also covers the next signature. */
 export async function signInWithVault(vault: Vault): Promise<void> {
   await rememberDevice(vault.keys, (device) => askSite("devices", { ...vault.access, ...device }));
-  if (account()?.isReady) await unlockVault(vault);
+  if (account()?.isReady && !isViewer()) await unlockVault(vault);
 }
 
 /** Whether a visitor must enter a new code. */

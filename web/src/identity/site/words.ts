@@ -44,6 +44,7 @@ export const words = inBothLanguages(
     wrongPasswordOrMail:
       "The password is wrong, or this address has no account. The mail with your code states if it has none.",
     revoked: "This account's keys are no longer valid. To create new ones, select “Forgot your password?”.",
+    onlyViews: "You are a viewer, and cannot sign. Ask a colleague who has another role.",
     newPassword: "New password",
     newPasswordHint: (least: number) =>
       `At least ${least} characters, and used nowhere else. It signs orders and payments.`,
@@ -77,8 +78,6 @@ export const words = inBothLanguages(
     otherBrowser: "Continue in the browser in which you applied, or enter the recovery code here.",
     noApplication: "This application was withdrawn, has expired or was never sent",
     approveYourself: "Or approve it yourself with the recovery code",
-    partlyApproved:
-      "Only some of your keys are registered. If no further signature is pending, sign out and apply again.",
     notRegistered: "The keys were not registered",
     recovered: "The new recovery code is valid",
     recoveredFrom: (start: string) => `The new recovery code becomes valid on ${start}`,
@@ -86,7 +85,7 @@ export const words = inBothLanguages(
     setupWhy:
       "Enter your password to register your keys. To protect your money, this also limits payouts to your registered bank accounts. That policy appears under To do until it takes effect, and needs no action.",
     setupBank:
-      "Next, register the bank account for your income. You can also sell first and register it later, with the recovery code. From 24 hours after activation, payouts go only to registered accounts.",
+      "Register a bank account next, for income and unused funds. Later, this needs the recovery code.",
     activate: "Activate",
     ready: "Your account is ready",
   },
@@ -130,6 +129,7 @@ export const words = inBothLanguages(
     wrongPassword: "密码错误。连续输错 10 次后，须重新验证邮箱。",
     wrongPasswordOrMail: "密码错误，或此邮箱尚未开通账号。未开通的，验证码邮件中会注明。",
     revoked: "此账号的密钥已失效。请点击“忘记密码？”创建新密钥。",
+    onlyViews: "您的角色是查看员，不能签署。请联系其他角色的同事办理。",
     newPassword: "新密码",
     newPasswordHint: (least) => `至少 ${least} 个字符，请勿与其他网站相同。签署订单和付款时需要输入。`,
     shortPassword: (least) => `请至少输入 ${least} 个字符。`,
@@ -156,15 +156,13 @@ export const words = inBothLanguages(
     otherBrowser: "请在提交申请时所用的浏览器中继续，或在此输入恢复码。",
     noApplication: "该申请已撤回、已过期或从未提交",
     approveYourself: "也可凭恢复码自行批准",
-    partlyApproved: "您的密钥仅登记了一部分。如已没有待会签的请求，请退出登录后重新申请。",
     notRegistered: "密钥未能登记",
     recovered: "新的恢复码已生效",
     recoveredFrom: (start) => `新的恢复码将于 ${start} 生效`,
     setup: "启用账号",
     setupWhy:
       "请输入密码，登记您的密钥。为保护资金，出金将仅限于本机构已登记的银行账户。此策略生效前会显示在“待办”中，无需处理。",
-    setupBank:
-      "下一步可登记收款银行账户。也可先出售数据，日后凭恢复码登记。启用满 24 小时后，只能向已登记的账户出金。",
+    setupBank: "接着登记银行账户，用于转出收入和未用完的资金。日后登记则需要恢复码。",
     activate: "启用",
     ready: "账号已可使用",
   },

@@ -7,7 +7,8 @@ import { Select } from "../../components/FilterBar.tsx";
 import { Form, Option } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { type KeyNames, useKeyNames } from "../../identity/key_names.ts";
-import { isCurrent, organisationKeys } from "../../identity/registered.ts";
+import { isCurrent, organisationKeys, type RegisteredKey } from "../../identity/registered.ts";
+import { isInRole, roleNames, roleOf, roleWords } from "../../identity/roles.ts";
 import { keyText } from "../../identity/words.ts";
 import { type Application, confirmationCode } from "../../joining/application.ts";
 import { RecoveryDelay } from "../../joining/RecoveryDelay.tsx";
@@ -17,6 +18,7 @@ import { words } from "./words.ts";
 
 interface Props {
   readonly application: Application;
+  readonly registered: readonly RegisteredKey[];
   readonly by: string;
   /** Receives the choice that approvalOf() takes. */
   readonly onReview: (choice: string) => void;
@@ -41,9 +43,27 @@ async function approvers(excluded: readonly string[], signal: AbortSignal): Prom
   return () => [...new Set(eligible)].map(({ id, fields }) => [id, fields.profile.name ?? id]);
 }
 
+/** The roles that include the first key and all registered ones, and the role of the account that this one replaces. */
+function rolesFor({ keys, revokes = [] }: Application, registered: readonly RegisteredKey[]) {
+  const earlier = registered.filter(
+    (one) =>
+      isCurrent(one) && (revokes.includes(one.key) || keys.some(({ public_key }) => public_key === one.key)),
+  );
+  const fixed = [keys[0], ...earlier.filter(({ key }) => !revokes.includes(key))];
+  const possible = roleNames.filter(
+    (role) =>
+      fixed.every(({ usage }) => isInRole(role, usage)) &&
+      role === roleOf(keys.map(({ usage }) => usage).filter((usage) => isInRole(role, usage))),
+  );
+  return { possible, previous: roleOf(earlier.map(({ usage }) => usage)) };
+}
+
 /** Anybody can request a key in a member's name, so the reviewer confirms the code before the review. */
-export function KeyApproval({ application: { kind, oid, keys, replaces }, by, onReview, onCancel }: Props) {
+export function KeyApproval({ application, registered, by, onReview, onCancel }: Props) {
   const say = words();
+  const { kind, oid, keys, replaces, site } = application;
+  const { possible, previous } = rolesFor(application, registered);
+  const [role, setRole] = useState(possible.find((one) => one === previous) ?? possible[0]);
   const names = useKeyNames(by);
   const loaded = useLoaded(
     (signal) => (kind === "key" ? revocableKeys(by, signal) : approvers([by, oid], signal)),
@@ -60,7 +80,7 @@ export function KeyApproval({ application: { kind, oid, keys, replaces }, by, on
     return (
       <Form
         submit={say.review}
-        onSubmit={() => (isCompared ? onReview(choice) : setSubmitted(true))}
+        onSubmit={() => (isCompared ? onReview(site ? (role ?? "") : choice) : setSubmitted(true))}
         actions={<Button onClick={onCancel}>{words().cancel}</Button>}
       >
         <fieldset aria-invalid={Boolean(error)} tabIndex={-1}>
@@ -69,12 +89,23 @@ export function KeyApproval({ application: { kind, oid, keys, replaces }, by, on
           </Option>
           <FieldError>{error}</FieldError>
         </fieldset>
-        <Select
-          label={kind === "key" ? say.revokes : say.approver}
-          options={options}
-          value={choice}
-          onChange={setWanted}
-        />
+        {site ? (
+          <fieldset>
+            <legend>{say.role}</legend>
+            {possible.map((one) => (
+              <Option key={one} group="role" checked={one === role} onChange={() => setRole(one)}>
+                <strong>{roleWords().names[one]}</strong> {roleWords().powers[one]}
+              </Option>
+            ))}
+          </fieldset>
+        ) : (
+          <Select
+            label={kind === "key" ? say.revokes : say.approver}
+            options={options}
+            value={choice}
+            onChange={setWanted}
+          />
+        )}
         {kind === "recovery" && <RecoveryDelay />}
       </Form>
     );

@@ -97,16 +97,17 @@ function Decision({ of, by, reload }: { of: Loaded; by: string; reload: () => vo
           beforeSigning={requirePending}
           onAccepted={() => setAccepted(true)}
           onward={
-            <Button kind="primary" href={to("organisation", application.oid)}>
-              {say.viewMember}
+            <Button
+              kind="primary"
+              href={kind === "key" ? to("settings", "people") : to("organisation", application.oid)}
+            >
+              {kind === "key" ? say.continue : say.viewMember}
             </Button>
           }
         />
       ) : (
         <>
-          {step === "approve" && (
-            <KeyApproval application={application} by={by} onReview={sign} onCancel={cancel} />
-          )}
+          {step === "approve" && <KeyApproval {...of} by={by} onReview={sign} onCancel={cancel} />}
           {step === "refuse" && <Refusal portal={portal} id={id} onRefused={refused} onCancel={cancel} />}
           {isOpen && <Code of={application}>{say.codeHint}</Code>}
           <Details application={application} portal={portal} />

@@ -6,6 +6,7 @@ import type { DraftInput, NewRecord } from "../../draft/new_record.ts";
 import { pendingRequests } from "../../draft/requests.ts";
 import type { Demand } from "../../draft/signing_keys.ts";
 import { organisationKeys, type RegisteredKey } from "../../identity/registered.ts";
+import { isInRole, roleNames } from "../../identity/roles.ts";
 import {
   type Application,
   applicationPath,
@@ -48,7 +49,10 @@ export async function loadApplication(id: string, oid: string, signal: AbortSign
   };
 }
 
-/** `choice` is the key that a new one replaces, or the institution that also signs a recovery. It can be empty. */
+/**
+ * `choice` is a site account's role, the key that a new one replaces, or the institution that also signs a recovery. It can
+ * be empty.
+ */
 export function approvalOf(
   { application, registered }: { application: Application; registered: readonly RegisteredKey[] },
   by: string,
@@ -71,7 +75,10 @@ export function approvalOf(
   const record = (fields: object): NewRecord => ({ body: "Key", fields });
   if (kind === "key") {
     const revokes = [choice, ...(application.revokes ?? [])];
-    return { by, records: keyChanges({ ...application, revokes }, registered).map(record) };
+    const role = roleNames.find((one) => one === choice);
+    const further = keys.slice(1).filter(({ usage }) => !role || isInRole(role, usage));
+    const granted = { ...application, keys: [keys[0], ...further] as const, revokes };
+    return { by, records: keyChanges(granted, registered).map(record) };
   }
   // A dry run names neither requirement.
   const officers = (of: string, count: number): Demand => ({ oid: of, usages: ["officer"], count });

@@ -14,7 +14,7 @@ export const words = inBothLanguages(
     codeHint:
       "Anybody can apply in any name. Call a number that you know independently, and ask for this code.",
     onSite:
-      "These keys belong to a site account, and can order and pay. The exchange stores them encrypted, and could capture their password. An approval policy can limit what they sign alone.",
+      "These keys belong to a site account. The exchange stores them encrypted, and could capture their password. An approval policy can limit what they sign alone.",
     unproven: "The applicant has not proved possession of its keys. Refuse this application.",
     noLongerPending:
       "This application is no longer pending, or cannot be read. Nothing was signed. Reload the page.",
@@ -42,7 +42,7 @@ export const words = inBothLanguages(
     refuse: "驳回",
     codeHint: "任何人都可能冒名申请。请拨打通过其他渠道核实的电话，请对方报出此核对码。",
     onSite:
-      "这些密钥属于网站账号，可以下单和付款。密钥加密存放在数据交易机构，该机构有可能截获其密码。可通过审批策略限制其单独签署的范围。",
+      "这些密钥属于网站账号。密钥加密存放在数据交易机构，该机构有可能截获其密码。可通过审批策略限制其单独签署的范围。",
     unproven: "申请人未能证明其持有密钥，请驳回此申请。",
     noLongerPending: "此申请已不在待审状态，或暂时无法读取。尚未签署任何内容，请刷新页面。",
     taken: "已有成员使用该统一社会信用代码，请驳回此申请。该成员可申请密钥或密钥恢复。",

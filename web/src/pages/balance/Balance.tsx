@@ -8,9 +8,11 @@ import { Figure, Figures } from "../../components/Figure.tsx";
 import { imported } from "../../components/lazy.tsx";
 import { membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import type { NewRecord } from "../../draft/new_record.ts";
 import { anyDocument } from "../../draft/new_record.ts";
 import { AddFunds } from "../../funds/AddFunds.tsx";
+import { addFundsAddress } from "../../funds/address.ts";
 import { type Funds, loadFunds, totalOf } from "../../funds/load.ts";
 import { words } from "../../funds/words.ts";
 import { clearingPartners } from "../../ledger/clearing.ts";
@@ -19,11 +21,23 @@ import { AllProofs } from "../../proof/AllProofs.tsx";
 import { valueProof } from "../../proof/same.ts";
 import { FundsTable, usualParts } from "./Balances.tsx";
 
-export default membersOnly(({ who, query }) => {
+export default membersOnly(({ who, path: [action, exchange = "", currency = ""], query }) => {
+  const context = <a href={to("balance")}>{words().balance}</a>;
+  if (action === "repay")
+    return (
+      <>
+        <PageHeader title={words().repay} context={context} />
+        <DraftToSign
+          by={who.oid}
+          records={[{ body: "PayoutRecovery", fields: { repay: { oid: who.oid, exchange, currency } } }]}
+          onward={<Button href={to("balance")}>{words().viewBalance}</Button>}
+        />
+      </>
+    );
   if (!query.has("add")) return <Balance oid={who.oid} />;
   return (
     <>
-      <PageHeader title={words().addFunds} context={<a href={to("balance")}>{words().balance}</a>} />
+      <PageHeader title={words().addFunds} context={context} />
       <AddFunds
         oid={who.oid}
         at={{ exchange: query.get("exchange") ?? "", currency: query.get("currency") ?? "" }}
@@ -60,9 +74,18 @@ function Balance({ oid }: { oid: string }) {
   );
   const proofs = accounts.map(valueProof);
   const claim = free.find((row) => row.due > 0n);
+  const debt = funds.find((row) => row.claw > 0n && row.avail > 0n) ?? funds.find((row) => row.claw > 0n);
   const actions = [
-    funds.some((row) => row.claw > 0n && row.avail > 0n) && (
-      <Button href={to("new", "payout repay")}>{say.repay}</Button>
+    debt && (
+      <Button
+        href={
+          debt.avail > 0n
+            ? to("balance", "repay", debt.exchange, debt.currency)
+            : addFundsAddress(debt, debt.claw)
+        }
+      >
+        {say.repay}
+      </Button>
     ),
     claim && (
       <Button

@@ -32,7 +32,7 @@ export const words = inBothLanguages(
       leave: {
         question: "Can I get unspent money back?",
         answer:
-          "Yes. Request a payout of your available balance to your bank account. Money on hold for an order is not available.",
+          "Yes. Register your bank account under Payouts. A day after the bank confirms it, you can request a payout of your available balance. Money on hold for an order is not available.",
       },
     },
     yourAccount: "Your account",
@@ -78,7 +78,8 @@ export const words = inBothLanguages(
       },
       leave: {
         question: "未使用的余额可以退回吗？",
-        answer: "可以。申请出金即可将可用余额转回您的银行账户。已为订单预留的款项不能出金。",
+        answer:
+          "可以。请先在“出金”页登记银行账户，银行确认一天后即可申请转回可用余额。已为订单预留的款项不能出金。",
       },
     },
     yourAccount: "您的账号",

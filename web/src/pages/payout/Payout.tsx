@@ -9,7 +9,8 @@ import { UserText } from "../../components/UserText.tsx";
 import { type MemberAccount, ownAccounts } from "../../funds/load.ts";
 import { amountColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { loadPayoutContext, type PayeeAccount } from "./load.ts";
+import { loadPayoutContext, loadVenues, type PayeeAccount } from "./load.ts";
+import { Obstacles } from "./Obstacles.tsx";
 import { PayoutForm } from "./PayoutForm.tsx";
 import { words } from "./words.ts";
 
@@ -30,13 +31,15 @@ function Payout({ path: [exchange, currency = "CNY"], who }: MemberPageProps) {
 
 function AccountChoice({ payee }: { payee: string }) {
   const say = words();
-  const choice = (accounts: readonly MemberAccount[]) => {
-    const funded = accounts.filter(
+  const load = async (signal: AbortSignal) => {
+    const funded = (await ownAccounts(payee, signal)).filter(
       ({ kind, fields }) => kind === "avail" && BigInt(fields.balance_minor) > 0n,
     );
-    const [first] = funded;
+    return { funded, first: funded[0] ?? (await loadVenues(payee, signal))[0] };
+  };
+  const choice = ({ funded, first }: Awaited<ReturnType<typeof load>>) => {
     if (!first) return <Unavailable title={say.noBalance} />;
-    if (funded.length === 1)
+    if (funded.length < 2)
       return <Request payee={payee} exchange={first.exchange} currency={first.currency} />;
     return (
       <Table<MemberAccount>
@@ -60,7 +63,7 @@ function AccountChoice({ payee }: { payee: string }) {
     );
   };
   return (
-    <Answer of={useLoaded((signal) => ownAccounts(payee, signal), [payee])} isPart>
+    <Answer of={useLoaded(load, [payee])} isPart>
       {choice}
     </Answer>
   );
@@ -73,11 +76,9 @@ function Request(account: PayeeAccount) {
       {(context) => {
         if (context === "no exchange")
           return <Unavailable title={say.noExchange} detail={account.exchange} />;
-        return context.availableMinor > 0n ? (
-          <PayoutForm from={account} context={context} />
-        ) : (
-          <Unavailable title={say.noBalance} />
-        );
+        const isPossible = context.availableMinor > 0n && context.usable.length > 0 && !context.refusal;
+        const View = isPossible ? PayoutForm : Obstacles;
+        return <View from={account} context={context} />;
       }}
     </Answer>
   );

@@ -24,7 +24,7 @@ function Payouts({ who }: MemberPageProps) {
   const say = words();
   const isBank = who.kinds.includes("bank");
   const further = [
-    isBank ? "payout-account confirm" : "payout-account register",
+    isBank && "payout-account confirm",
     who.kinds.includes("exchange") && "payout residual",
   ] as const;
   const loaded = useLoaded(

@@ -8,34 +8,23 @@ import { lazy } from "../../components/lazy.tsx";
 import { Table } from "../../components/Table.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { canSignHere, isSigningApp } from "../../connection.ts";
-import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import { AppSteps } from "../../identity/app_steps/AppSteps.tsx";
-import { lockKey, lockKeys, useNewKeys, useUnlockedKeys } from "../../identity/keys.ts";
+import { lockKeys, useNewKeys, useUnlockedKeys } from "../../identity/keys.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
 import { usageName } from "../../identity/words.ts";
 import { OrganisationKeys } from "./keys/OrganisationKeys.tsx";
 import { words as keyWords } from "./keys/words.ts";
+import type { Person } from "./people/load.ts";
 import { words } from "./words.ts";
 
+const Removal = lazy(() => import("./people/Removal.tsx"));
 const ExportKey = lazy(() => import("./keys/ExportKey.tsx"));
 
 export function Keys({ oid }: { oid: string }) {
   const say = keyWords();
-  const [revoked, setRevoked] = useState<string>();
+  const [revoked, setRevoked] = useState<Person>();
   const unregistered = useNewKeys(oid);
-  const back = () => setRevoked(undefined);
-  if (revoked) {
-    const records = [{ body: "Key", fields: { revoke: { public_key: revoked } } }] as const;
-    return (
-      <DraftToSign
-        by={oid}
-        records={records}
-        onBack={back}
-        onAccepted={() => lockKey(revoked)}
-        onward={<Button onClick={back}>{say.done}</Button>}
-      />
-    );
-  }
+  if (revoked) return <Removal oid={oid} person={revoked} close={() => setRevoked(undefined)} />;
   return (
     <>
       {unregistered.length > 0 && (

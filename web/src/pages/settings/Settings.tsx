@@ -13,6 +13,7 @@ import { Portals } from "./Portals.tsx";
 import { words } from "./words.ts";
 
 const SiteAccount = lazy(() => import("./account/SiteAccount.tsx"));
+const People = lazy(() => import("./people/People.tsx"));
 const InvoiceForm = lazy(() => import("../../invoices/InvoiceForm.tsx"));
 const Notices = lazy(() => import("./notices/Notices.tsx"));
 
@@ -24,7 +25,7 @@ export default function Settings({ who, path: [wanted, operator] }: PageProps) {
     invoices: !who || memberLinks(who).includes("purchases"),
     connection: isSigningApp,
   };
-  const names = (["account", "keys", "notices", "invoices", "connection"] as const).filter(
+  const names = (["account", "keys", "people", "notices", "invoices", "connection"] as const).filter(
     (name) => shown[name] ?? true,
   );
   const tab = names.find((name) => name === wanted) ?? names[0];
@@ -49,6 +50,7 @@ export default function Settings({ who, path: [wanted, operator] }: PageProps) {
       />
       {tab === "account" && <SiteAccount />}
       {tab === "keys" && (who ? <Keys oid={who.oid} /> : <SignInRequired isPart />)}
+      {tab === "people" && (who ? <People oid={who.oid} /> : <SignInRequired isPart />)}
       {tab === "notices" && (who ? <Notices who={who} operator={operator} /> : <SignInRequired isPart />)}
       {tab === "invoices" && (who ? <InvoiceForm /> : <SignInRequired isPart />)}
       {tab === "connection" && (

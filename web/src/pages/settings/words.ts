@@ -25,6 +25,7 @@ export const words = inBothLanguages(
     portalNodeUnusable: (node: string) =>
       `The portal names the node ${node}, which is not an https:// address. Contact the exchange.`,
     account: "Site account",
+    people: "People",
     notices: "Notices",
     noPortals: "No portal is in use. Documents, messages and notices require one.",
     portalAddress: "Portal address",
@@ -73,6 +74,7 @@ export const words = inBothLanguages(
       "账本曾经重启，仅凭地址无法验证。请向数据交易机构索取最新的 policy.txt，并在此选择。",
     portalNodeUnusable: (node) => `门户指定的节点 ${node} 不是 https:// 地址。请联系数据交易机构。`,
     account: "网站账号",
+    people: "人员",
     notices: "通知",
     noPortals: "尚未使用门户。文件、消息和通知功能需要门户。",
     portalAddress: "门户地址",

@@ -268,11 +268,6 @@ const responders: Readonly<Record<string, Responder>> = {
       fixed: { [`${name}.payout`]: id },
       each: [`${name}.bank_reference`],
     })),
-  confirm_account: ({ id }) => {
-    const [payee = "", exchange = "", currency = ""] = id.split(/[@/]/);
-    const fixed = { "confirm.payee": payee, "confirm.exchange": exchange, "confirm.currency": currency };
-    return [{ kind: "payout-account confirm", fixed, each: ["confirm.account", "confirm.salt"] }];
-  },
   pay_residual: (item) => {
     const [, payee = "", exchange = "", currency = ""] = item.id.split(/[@/]/);
     const fixed = { "residual.payee": payee, "residual.exchange": exchange, "residual.currency": currency };

@@ -23,6 +23,17 @@ export const words = inBothLanguages(
     forAll: (count: number) => `For all items (${count})`,
     item: (number: number) => `Item ${number}`,
     sameReference: (number: number) => `Same as item ${number}. Each payout needs its own bank reference.`,
+    bankDetails: {
+      matches: "Matches the registration",
+      differs:
+        "These details do not match the registration. Do not confirm the account or pay to it. Contact the member through a channel that you trust.",
+      otherHolder: "The account name differs from the member's registered name.",
+      missing:
+        "No portal that you use has the details of this account. Ask the member for its details file and its salt file.",
+      chooseFiles: "Choose the member's two files",
+      confirm: "Confirm account",
+      refuse: "Refuse this account",
+    },
     accountCheck: {
       label: "Account on file",
       hint: "Enter the payee's account number to compare it with the request. Spaces and case are ignored, and nothing is sent.",
@@ -190,6 +201,15 @@ export const words = inBothLanguages(
     forAll: (count) => `适用于全部 ${count} 项`,
     item: (number) => `第 ${number} 项`,
     sameReference: (number) => `与第 ${number} 项相同。请填写本笔出金的银行流水号。`,
+    bankDetails: {
+      matches: "与登记内容一致",
+      differs: "账户信息与登记内容不一致。请勿确认该账户或向其付款，并通过可信渠道联系该成员。",
+      otherHolder: "户名与该成员登记的机构名称不同。",
+      missing: "您使用的门户中没有该账户的信息。请向该成员索取账户信息文件和盐值文件。",
+      chooseFiles: "选择成员提供的两个文件",
+      confirm: "确认账户",
+      refuse: "拒绝该账户",
+    },
     accountCheck: {
       label: "预留账号",
       hint: "输入收款方的预留账号，即可与出金申请比对。比对忽略空格和大小写，输入内容不会上传。",

@@ -15,7 +15,6 @@ import {
   enter,
   enterPassword,
   enterReadyAccount,
-  field,
   follow,
   joinAndBuy,
   newCustomer,
@@ -71,9 +70,8 @@ export default function tests(): void {
   });
 
   test("a payout asks for the password although the keys are unlocked", async () => {
-    await visit(phone, "#/payouts");
-    await phone.locator("main .primary").click();
-    await field(phone, "银行账户").fill("6222 4711");
+    // A registered account would need 24 hours.
+    await visit(phone, `#/new/payout%20order?order.account=${"ab".repeat(32)}`);
     await enter(phone, "金额", "10");
     await enterPassword(phone, "not the password");
     await shows(phone, "密码错误");

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { program } from "../../../../sdk/js/tests/client/rehearsal.ts";
 import { chooseLicence } from "../joining.ts";
 import { confirm } from "../signing.ts";
-import { openPage, review } from "../tasks.ts";
+import { enterBankAccount, openPage } from "../tasks.ts";
 import { act, mailed, site } from "./deployment.ts";
 import { inspect, startApp, startDevice, useDevices } from "./devices.ts";
 import {
@@ -92,12 +92,9 @@ export default function tests(): void {
   });
 
   test("its bank account then needs no recovery code", async () => {
-    await field(laptop, "开户银行").fill("工商银行");
+    await field(laptop, "开户行").waitFor();
     await inspect(laptop, "bank-account");
-    await field(laptop, "账号后四位").fill("4711");
-    await field(laptop, "户名和账号").fill("远帆物流 6222 4711");
-    await press(laptop, "生成并下载");
-    await review(laptop);
+    await enterBankAccount(laptop, "6222 0000 4711");
     await sign(laptop);
   });
 
@@ -129,7 +126,7 @@ export default function tests(): void {
     await openPage(app, "#/settings/keys");
     await app.getByRole("button", { name: /^吊销.*系统/ }).click();
     await confirm(app);
-    await press(app, "返回密钥列表");
+    await press(app, "返回");
     await app.getByText("将恢复码导出为密钥文件").click();
     await field(app, "恢复码").fill(customer.recoveryCode);
     await inspect(app, "export");

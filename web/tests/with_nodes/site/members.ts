@@ -46,6 +46,7 @@ async function addAccount(member: string, customer: Customer): Promise<Page> {
   await openApplication(app, "李娜");
   await press(app, "批准");
   await app.getByLabel(code).check();
+  await app.getByRole("radio", { name: /^财务/ }).check();
   await review(app);
   await confirm(app);
   await app.context().close();

@@ -64,7 +64,7 @@ export default function tests(): void {
     await apply(seller, vendor, /出售自有数据/);
     await act("approve", vendor.oid);
     await enterPassword(seller, vendor.password);
-    await seller.waitForURL(/payout-account/);
+    await seller.waitForURL(/bank-account/);
     await openPage(seller, "#/");
     const effort = await measureFromNow(seller);
     await seller.locator("main a[href='#/sell']").first().click();

@@ -5,6 +5,7 @@ import { to } from "../../../address.ts";
 import { Answer } from "../../../components/Answer.tsx";
 import { Banner } from "../../../components/Banner.tsx";
 import { Button } from "../../../components/Button.tsx";
+import { Option } from "../../../components/Form.tsx";
 import { Section } from "../../../components/Layout.tsx";
 import { PageHeader } from "../../../components/PageHeader.tsx";
 import { UserText } from "../../../components/UserText.tsx";
@@ -105,7 +106,6 @@ export function Progress({ portal, first }: { portal: Portal; first: NewKey }) {
         actions={<SignOut />}
         comeBack={say.comeBack}
       >
-        {status === "approved" && <Banner tone="warning">{say.partlyApproved}</Banner>}
         {kind === "key" && oid !== portal.operator && (
           <Section title={say.approveYourself}>
             <RecoveryForm submit={say.continue} onKey={approve} />
@@ -149,21 +149,25 @@ function Correction({ portal, application, first, close }: Found & { first: NewK
 function Setup({ portal, application, officer }: Found & { officer: NewKey }) {
   const say = words();
   const sells = application.profile?.kinds.some((kind) => kind === "provider" || kind === "merchant");
+  const [wantsBank, setWantsBank] = useState(Boolean(sells));
   const finish = async (vault: Vault) => {
     // The applying device has a copy of the officer key, and may be another one.
     for (const { id, current } of (await readDevice()).session.devices)
       if (!current) await askSite("removal", { ...vault.access, id });
     await registerKeys(portal, application, officer);
     await signInWithVault(vault);
-    if (sells) await unlockRegistered([officer]);
-    location.replace(sells ? to("new", "payout-account register") : takeChosenListing(application.listing));
+    if (wantsBank) await unlockRegistered([officer]);
+    const next = takeChosenListing(application.listing);
+    location.replace(wantsBank ? to("bank-account", { next }) : next);
   };
   return (
     <>
       <PageHeader title={say.setup} status={<ApplicationStatus status="approved" />} actions={<SignOut />} />
       <Section>
         <p>{say.setupWhy}</p>
-        {sells && <p>{say.setupBank}</p>}
+        <Option checked={wantsBank} onChange={setWantsBank}>
+          {say.setupBank}
+        </Option>
         <PasswordForm submit={say.activate} onOpened={finish} />
       </Section>
     </>

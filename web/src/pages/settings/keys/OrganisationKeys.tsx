@@ -19,11 +19,12 @@ import { choiceWord } from "../../../ledger/words.ts";
 import { useLoaded } from "../../../loaded.ts";
 import { askPortal, type Portal, portalFor } from "../../../portal/client.ts";
 import { moment } from "../../../time.ts";
+import type { Person } from "../people/load.ts";
 import { words } from "./words.ts";
 
 const tones = { active: "valid", waiting: "pending", expired: "inactive", revoked: "inactive" } as const;
 
-export function OrganisationKeys({ oid, onRevoke }: { oid: string; onRevoke: (key: string) => void }) {
+export function OrganisationKeys({ oid, onRevoke }: { oid: string; onRevoke: (holder: Person) => void }) {
   const say = words();
   const keys = useLoaded((signal) => organisationKeys(oid, signal), [oid]);
   const naming = useLoaded(
@@ -56,7 +57,7 @@ export function OrganisationKeys({ oid, onRevoke }: { oid: string; onRevoke: (ke
         <Button
           kind="link"
           label={`${say.confirmRevoke}: ${keyText(row, nameOf(row))}`}
-          onClick={() => onRevoke(row.key)}
+          onClick={() => onRevoke({ name: keyText(row, nameOf(row)), keys: [row] })}
         >
           {say.confirmRevoke}
         </Button>
@@ -88,7 +89,6 @@ export function OrganisationKeys({ oid, onRevoke }: { oid: string; onRevoke: (ke
       {portal && renamed && (
         <Rename key={renamed.key} portal={portal} of={renamed} name={nameOf(renamed)} close={close} />
       )}
-      {portal && <p class="quiet">{say.colleagues}</p>}
     </>
   );
 }

@@ -3,6 +3,7 @@ import { Field, TextInput } from "../../../components/Field.tsx";
 import { digestOf } from "../../../forms/reference.ts";
 import { type Item, stateOf } from "../../../tasks/form/items.ts";
 import { words } from "../../../tasks/form/words.ts";
+import { PayoutDetails } from "./BankDetails.tsx";
 
 interface Props {
   readonly item: Item;
@@ -13,10 +14,12 @@ interface Props {
 export const accountDiffers = (item: Item, text = "") =>
   text.trim() !== "" && digestOf(text)?.digest !== stateOf(item, "payout")?.account?.digest;
 
-/** Compares the bank's own details with the account typed in a payout request. Registered accounts are salted. */
+/** Shows a registered account's details, or compares the bank's own with the account typed in a payout request. */
 export function AccountCheck({ item, text, onText }: Props) {
   const say = words().accountCheck;
   const account = stateOf(item, "payout")?.account;
+  const lastFour = item.next.action === "pay" && item.paid_to?.last_four;
+  if (lastFour) return <PayoutDetails subject={item.subject} lastFour={lastFour} />;
   if (!account?.digest || account.salted) return null;
   const matches = digestOf(text)?.digest === account.digest;
   return (

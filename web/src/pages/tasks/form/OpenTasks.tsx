@@ -24,6 +24,7 @@ import {
   type Task,
 } from "../../../tasks/task.ts";
 import { Blocked } from "./Blocked.tsx";
+import { ConfirmAccounts } from "./ConfirmAccounts.tsx";
 import { loadEntries } from "./entries.ts";
 import { TaskForm } from "./TaskForm.tsx";
 
@@ -78,7 +79,13 @@ export default function OpenTasks({ queue, path, query, who }: MemberPageProps &
       {keys.length > tasks.length && <Banner tone="info" title={say.omitted(keys.length - tasks.length)} />}
       <Warnings task={first} reader={who.oid} />
       <Answer of={form} isPart>
-        {(loaded) => <TaskForm key={String(loaded.items[0]?.agreedMinor)} {...loaded} by={who.oid} />}
+        {(loaded) =>
+          action === "confirm_account" ? (
+            <ConfirmAccounts task={first} by={who.oid} />
+          ) : (
+            <TaskForm key={String(loaded.items[0]?.agreedMinor)} {...loaded} by={who.oid} />
+          )
+        }
       </Answer>
     </>
   );

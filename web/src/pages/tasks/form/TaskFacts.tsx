@@ -60,9 +60,6 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     paid_to.status === "not registered" && say.unregistered,
     paid_to.status === "withdrawn since" && say.withdrawn,
   ];
-  const unconfirmed = stateOf(item, "payout_accounts")
-    ?.accounts?.filter(({ status }) => status === "registered")
-    .map(({ bank_name, last_four }) => text(`${bank_name} ${last_four}`));
   const brief: Row[] = [
     [dealWords().orderNumber, isDeal(item) && orderNumber(item)],
     [common.dataOrProduct, title && <TitleName id={title} />],
@@ -75,7 +72,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
       amountMinor && [money(amountMinor, currency), <div class="quiet">{milestoneOf(item)}</div>],
     ],
     [say.agreedPrice, item.agreedMinor && <strong>{money(item.agreedMinor, currency)}</strong>],
-    [say.account, unconfirmed ? listed(unconfirmed) : account],
+    [say.account, account],
     ...sharingRows(item),
     [
       securityWords()[Number(next.occasion) ? "year" : "cause"],
