@@ -24,7 +24,7 @@ Result<std::int64_t> net_price(const api::ContractSubject& contract, std::int64_
 }  // namespace
 
 Result<RefundMessage> refund_message(const Call& call, const Thread& thread, std::int64_t amount_minor) {
-  const Error refusal = error(Code::E_STATE, "only a purchase order with a contract can be refunded");
+  Error refusal = error(Code::E_STATE, "only a purchase order with a contract can be refunded");
   if (!thread.id.starts_with("or-")) return refusal;
   CIRCULA_TRY(const auto order,
               api::as<api::OrderSubject>(call.site.nodes.get_or_recent("/v1/subjects/order/" + thread.id)));

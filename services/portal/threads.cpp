@@ -155,7 +155,7 @@ Result<Message> posted_message(const Call& call, const Thread& thread) {
 
 // Returns the buyer, if the caller is one of the two sides.
 Result<std::string> check_negotiable(const Call& call, const Thread& thread) {
-  const Error refusal =
+  Error refusal =
       error(Code::E_STATE, "a price can be negotiated only in a paid purchase order that has not ended");
   if (!thread.id.starts_with("or-")) return refusal;
   CIRCULA_TRY(const auto order, call.read<ledger::proto::OrderState>("order/" + thread.id));
