@@ -267,7 +267,7 @@ INSTANTIATE_TEST_SUITE_P(Seeds, GeneratedYearTest,
                          testing::Values(Generated{1, 1}, Generated{1, 2}, Generated{1, 3}, Generated{1, 4},
                                          Generated{1, 5}, Generated{2, 1}, Generated{2, 2}, Generated{2, 3},
                                          Generated{2, 4}, Generated{2, 13}, Generated{3, 1}, Generated{3, 2},
-                                         Generated{4, 1}, Generated{4, 2}));
+                                         Generated{4, 1}, Generated{4, 2}, Generated{5, 1}));
 
 TEST(GeneratedYear, is_the_same_for_the_same_seed_and_another_for_another) {
   ScriptedChain chain;

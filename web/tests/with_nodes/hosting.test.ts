@@ -206,6 +206,7 @@ describe.skipIf(!program || !chromiumPath)("hosting (needs CIRCULA_BIN)", { time
     await continueSelling(seller, "tasks", async () => {
       await shows(seller, "确认后将同时签署并发布");
       await seller.locator(".draft .confirmation").waitFor();
+      expect(await seller.locator(".draft").textContent(), "the mandate's limit").toMatch(/\D1,000,000\.00/);
       await inspect(seller, "listing");
     });
     await shows(seller, "修订版 1：3 个文件");

@@ -78,6 +78,7 @@ export default function tests(): void {
     await inspect(seller, "sell-product");
     await press(seller, "下一步");
     await field(seller, "单价 / 份").fill("100");
+    await field(seller, "份额").waitFor();
     await inspect(seller, "sell-price");
     await press(seller, "核对");
     for (const prefix of ["as", "pd"]) {
