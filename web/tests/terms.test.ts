@@ -11,7 +11,7 @@ const released: Record<string, string[]> = JSON.parse(
 
 const homonyms = Object.values({
   "an event in a timeline, not a status":
-    "application filed 申请登记, certified 登记, delivered 完成交付, ended 终止, frozen 冻结, funded 预留款项, settled 结算",
+    "application filed 申请登记, certified 登记, delivered 完成交付, ended 终止, frozen 冻结, funded 预留款项, requested 提出申请, settled 结算",
   "a status, not a date": "issued 已出具, requested 已申请, requested 待答复",
   "another part of speech":
     "change 变化, final 已最终确认, order 订购, proposed 提案, rehearsal 演练, you 由您签署",
