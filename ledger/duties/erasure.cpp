@@ -94,7 +94,9 @@ std::vector<Duty> erasures_in_scope(Execution& execution, const ReceivedData& da
   const auto complete = filing && filing->revoked_by_regulator()
                             ? std::nullopt
                             : attestation_in_force(execution, proto::ATTESTATION_KIND_ERASURE, scope);
-  if (!complete || period->from_s <= complete->issued_at_s()) add(period->due_s, complete);
+  if (complete && period->from_s > complete->issued_at_s()) return duties;
+  add(period->due_s, complete);
+  duties.back().since_s = period->from_s;
   return duties;
 }
 

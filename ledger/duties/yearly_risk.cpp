@@ -43,8 +43,10 @@ void add_yearly_risk_duties(Execution& execution, const State& title, TaskList& 
     const Seconds first_s = std::max({terms.risk_required_since_s(), certificate->issued_at_s(),
                                       custody_of(execution, list.id(), holder.oid()).received_at_s()});
     if (first_s > last_s) continue;
-    for (auto year = civil_date(day_of(first_s)).year; year <= civil_date(day_of(last_s)).year; ++year)
+    for (auto year = civil_date(day_of(first_s)).year; year <= civil_date(day_of(last_s)).year; ++year) {
       list.duties.push_back(yearly_risk_duty(execution, list.key, holder.oid(), year));
+      list.duties.back().since_s = std::max(first_s, start_of_day(day_number({year, 1, 1})));
+    }
   }
 }
 

@@ -96,6 +96,7 @@ void year_report_duties(Execution& execution, const proto::OperationState& opera
               .owed_by = operation.department(),
               .occasion = std::to_string(year),
               .due_s = following_year_s(year, kApril)};
+    if (following_year_s(year) <= execution.time_s()) duty.since_s = following_year_s(year);
     proto::AttestationScope scope;
     scope.set_operation_id(std::string(list.id().text()));
     scope.set_year(year);

@@ -59,15 +59,18 @@ std::vector<Duty> receiver_duties(Execution& execution, const ShortId& id, const
     add(proto::ATTESTATION_KIND_ERASURE,
         {.action = "erase_after_share",
          .owed_by = share.receiver(),
-         .due_s = start_of_day(day_of(last_use_s) + 1) + share.terms().retention_days() * kSecondsPerDay});
+         .due_s = start_of_day(day_of(last_use_s) + 1) + share.terms().retention_days() * kSecondsPerDay,
+         .since_s = over_s});
   const std::int32_t last_year =
       over_s != 0 ? share_year_of(last_use_s) : share_year_of(execution.time_s()) - 1;
   for (std::int32_t year = share_year_of(share.provided_at_s()); year <= last_year; ++year) {
     scope.set_year(static_cast<std::uint32_t>(year));
-    add(proto::ATTESTATION_KIND_USE, {.action = "report_use",
-                                      .owed_by = share.receiver(),
-                                      .occasion = std::to_string(year),
-                                      .due_s = start_of_day(day_number({year + 1, 2, 1}))});
+    add(proto::ATTESTATION_KIND_USE,
+        {.action = "report_use",
+         .owed_by = share.receiver(),
+         .occasion = std::to_string(year),
+         .due_s = start_of_day(day_number({year + 1, 2, 1})),
+         .since_s = over_s != 0 && year == last_year ? over_s : start_of_day(day_number({year + 1, 1, 1}))});
   }
   return duties;
 }

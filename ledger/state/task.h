@@ -47,6 +47,7 @@ struct Duty {
   SubjectKey evidence = {};     // the subject that fulfilled it
   Result<void> permitted = {};
   bool is_unfulfilled = false;  // `done_s` is the end of its subject, after the deadline
+  Seconds since_s = 0;          // as in Task
 
   [[nodiscard]] bool is_overdue(std::uint64_t time_ms) const {
     return done_s == 0 && ledger_ms(due_s) <= time_ms;

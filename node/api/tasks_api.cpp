@@ -181,6 +181,7 @@ class TaskSubject {
                 .due_ms = ledger::ledger_ms(duty.due_s),
                 .otherwise = "reported_overdue",
                 .permitted = duty.permitted,
+                .since_s = duty.since_s,
                 .waiting = is_awaited ? std::vector{duty.owed_to} : std::vector<std::string>()},
                duty.occasion);
   }

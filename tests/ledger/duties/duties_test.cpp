@@ -167,6 +167,7 @@ TEST_F(Duties, later_withdrawals_reset_no_deadline) {
     chain.must(consent_spec(source, 1));
   }
   EXPECT_EQ(duties(licence), "buyer erase_after_withdrawal 2026-06-22 overdue");
+  EXPECT_EQ(day_key(tasks_of(licence).duties.at(0).since_s), "2026-06-01");
   EXPECT_EQ(submit(erasure_spec("buyer", unrelated, cause)), "E_STATE");
   chain.must(erasure_spec("buyer", licence, cause));
   EXPECT_EQ(revoke_erasure("buyer", licence, cause), "E_OK");
