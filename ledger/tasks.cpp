@@ -1,11 +1,14 @@
 #include "ledger/tasks.h"
 
+#include <algorithm>
+
 #include "crypto/try.h"
 #include "ledger/approvals/approval.pb.h"
 #include "ledger/block_run.h"
 #include "ledger/chain_context.h"
 #include "ledger/hazards/hazards.h"
 #include "ledger/market/order.pb.h"
+#include "ledger/members/identity.h"
 #include "ledger/members/outage.h"
 #include "ledger/reminders/reminders.h"
 #include "ledger/trade/buy.h"
@@ -89,6 +92,30 @@ void drop_tasks_of_ended_order(BlockState& state, std::uint64_t time_ms, TaskLis
   if (!is_live || ledger_ms(order->open_until_s()) <= time_ms) list.tasks.clear();
 }
 
+// A suspended member can still renew a title, and report on or erase shared data. The tasks of deals and money have
+// exceptions of their own.
+void block_suspended_actors(Execution& execution, SubjectTasks& found) {
+  using enum SubjectKind;
+  constexpr SubjectKind kKinds[] = {kAsset,     kProduct,  kTitleRequest, kObjection, kPledge,
+                                    kAgreement, kListing,  kOffer,        kShare,     kCatalogue,
+                                    kOperation, kOperated, kOperationYear};
+  constexpr std::string_view kDefences[] = {"renew_title", "report_use", "erase_after_share"};
+  if (!std::ranges::contains(kKinds, found.subject.kind)) return;
+  const auto block = [&](auto& work, const std::vector<std::string>& actors) {
+    if (!work.permitted || std::ranges::contains(kDefences, work.action)) return;
+    for (const std::string& actor : actors) {
+      const auto active = active_organisation(execution, actor, {});
+      work.permitted = active ? Result<void>() : active.error();
+      if (active) return;
+    }
+  };
+  for (Task& task : found.tasks) block(task, task.actors);
+  for (Task& task : found.reminders) block(task, task.actors);
+  for (Duty& duty : found.duties) {
+    if (duty.done_s == 0) block(duty, {duty.owed_by});
+  }
+}
+
 }  // namespace
 
 bool can_be_open(const SubjectKindRow& kind) {
@@ -135,6 +162,7 @@ Result<std::vector<SubjectTasks>> find_tasks(const Genesis& genesis, SubjectRead
     TaskList reminders{key, list->type, list->fields, &execution, candidate};
     found.back().has_faulted = contain("tasks", [&] { reminder_tasks(reminders); }).has_value();
     found.back().reminders = std::move(reminders.tasks);
+    block_suspended_actors(execution, found.back());
     found.back().subject.fields = std::move(list->fields);
   }
   return found;

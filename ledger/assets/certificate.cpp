@@ -551,13 +551,20 @@ bool is_undecided(const State& state) {
   return state.status() == proto::ASSET_STATUS_APPLIED || state.status() == proto::ASSET_STATUS_NOTICE;
 }
 
+Result<void> check_issuable(Execution& execution, const Registered& subject) {
+  CIRCULA_TRY(execution.permit(Action::kCertify, Target::title(subject.id()), {}));
+  CIRCULA_TRY(active_organisation(execution, subject.applicant(), {}));
+  if (is_independent(execution, registrar_in_charge(execution, subject), subject)) return {};
+  return error(Code::E_RELATED, "the registrar is not independent of the applicant");
+}
+
 template <class State>
 void application_tasks(Execution& execution, const State& state, TaskList& list) {
   const Registered subject(list.id(), state);
   if (check_notice_over(execution, subject))
     list.add({.action = "issue",
               .actors = {registrar_in_charge(execution, subject)},
-              .permitted = execution.permit(Action::kCertify, Target::title(subject.id()), {})});
+              .permitted = check_issuable(execution, subject)});
   if (subject.status() != proto::ASSET_STATUS_APPLIED) return;
   const proto::TitleState title = title_of(execution, subject);
   Task task{.action = "examine", .due_ms = ledger_ms(title.examine_by_s())};

@@ -298,11 +298,16 @@ void judge_task(Execution& execution, const proto::ObjectionState& objection, Ta
   const std::set<std::string> owners = challenged_parties(execution, *subject);
   if (execution.time_ms() < due_ms) {
     const std::string registrar = registrar_in_charge(execution, *subject);
+    Result<void> is_impartial = check_unrelated(execution, registrar, objection.objector(), {});
+    for (const proto::TitleState title = title_of(execution, *subject);
+         const std::string& oid : title.applicants()) {
+      if (is_impartial) is_impartial = check_unrelated(execution, registrar, oid, {});
+    }
     return list.add({.action = "decide_objection",
                      .actors = {registrar},
                      .due_ms = due_ms,
                      .otherwise = "regulator_decides",
-                     .permitted = check_unrelated(execution, registrar, objection.objector(), {}),
+                     .permitted = is_impartial,
                      .waiting = {owners.begin(), owners.end()}});
   }
   list.add({.action = "decide_instead",

@@ -9,6 +9,7 @@
 #include "ledger/assets/rights.h"
 #include "ledger/assets/title_records.h"
 #include "ledger/assets/title_request.h"
+#include "ledger/members/affiliation.h"
 #include "ledger/members/chain_family.h"
 #include "ledger/state/parameters.h"
 #include "ledger/state/task.h"
@@ -84,6 +85,12 @@ void request_tasks(Execution& execution, const proto::TitleRequestState& request
   if (task.permitted)
     task.permitted = permit_recipients(execution, subject->id(), request.transfer().right(),
                                        request.transfer().from(), request.transfer().to(), {});
+  const auto listings = subject->product() != nullptr ? subject->product()->live_listings() : 0;
+  if (task.permitted && request.has_deregister() && listings != 0)
+    task.permitted = error(
+        Code::E_IN_USE, UserMessage("the product still has live listings ({}); delist it first", listings));
+  if (task.permitted && !request.has_transfer() && !request.has_surrender())
+    task.permitted = check_unrelated(execution, task.actors.front(), request.by(), {});
   const std::int64_t ends_s = title_of(execution, *subject).ends_s();
   if (request.has_renew() && request.answer_by_s() <= ends_s &&
       silence_counts(execution, *subject, request)) {

@@ -26,10 +26,12 @@ void add_decision_tasks(Execution& execution, const State& decision, TaskList& l
   const auto has_agreed = [&](const std::string& oid) {
     return std::ranges::binary_search(decision.agreed(), oid);
   };
-  std::set<std::string> voters, regulators;
+  std::set<std::string> all_voters, voters, regulators;
   const proto::Configuration nodes = members_now(execution);
   for (const proto::Member& node : nodes.members()) {
-    if (!has_agreed(node.oid()) && has_valid_vote(execution, node)) voters.insert(node.oid());
+    if (!has_valid_vote(execution, node)) continue;
+    all_voters.insert(node.oid());
+    if (!has_agreed(node.oid())) voters.insert(node.oid());
   }
   for (const std::string& oid : execution.chain().chain.regulators()) {
     if (!has_agreed(oid) && is_active_kind(execution, oid, {proto::ORG_KIND_REGULATOR}) &&
@@ -50,6 +52,11 @@ void add_decision_tasks(Execution& execution, const State& decision, TaskList& l
   } else if (code != Code::E_TOO_SOON) {
     task.action = "enact";
     task.actors = {decision.proposed_by()};
+    // A proposer may have lost its nodes since.
+    if (!std::ranges::contains(nodes.members(), decision.proposed_by(), &proto::Member::oid) &&
+        !is_active_kind(execution, decision.proposed_by(),
+                        {proto::ORG_KIND_EXCHANGE, proto::ORG_KIND_REGULATOR}))
+      task.actors.assign(all_voters.begin(), all_voters.end());
     if (!outcome) task.permitted = outcome.error();
   }
   if (!task.actors.empty()) list.add(std::move(task));

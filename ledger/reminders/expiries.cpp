@@ -60,7 +60,7 @@ void remind_of_listing(Execution& execution, const proto::ListingState& listing,
 
 void remind_of_agreement(Execution& execution, const proto::AgreementState& agreement, TaskList& list) {
   const auto title = read_registered(execution, short_id(agreement.product()));
-  if (!title || agreement.versions().empty()) return;
+  if (!title || !title->is_in_force(execution.time_s()) || agreement.versions().empty()) return;
   remind_before(execution, agreement.versions().rbegin()->to_s(), kLongLead,
                 {.action = "renew_agreement",
                  .actors = holders_of(execution, title->id(), proto::RIGHT_KIND_OPERATION),

@@ -98,7 +98,15 @@ void remind_of_guarantee(Execution& execution, const proto::AgreementState& agre
     const Seconds from_s = exchange.empty() ? days.to : closable_from(execution, days.to);
     if (execution.time_s() < from_s) return;
     day_s = std::max(days.to, day_s + kSecondsPerDay);
-    if (is_period_closed(agreement, days)) continue;
+    Seconds ended_s = 0;
+    for (const auto& version : agreement.versions()) {
+      if (version.from_s() < days.to) ended_s = version.to_s();
+    }
+    // The rest of a partly closed period gets no top-up.
+    const bool is_closed = std::ranges::any_of(agreement.closed(), [&](const proto::ClosedPeriod& closed) {
+      return closed.from_s() < days.to && days.from < closed.to_s();
+    });
+    if (is_closed || (ended_s != 0 && ended_s <= days.from)) continue;
     const auto earned = [&](std::string_view party) {
       return earned_between(execution, list.id(), party, days, origin_at(exchange));
     };

@@ -13,7 +13,7 @@ struct PendingTask {
   [[nodiscard]] std::string name() const;
 };
 
-// Of the subjects whose keys start with `prefix`, with reminders.
+// Of the subjects whose keys start with `prefix`, with reminders and open duties.
 [[nodiscard]] std::vector<PendingTask> pending_tasks(World& world, std::string_view prefix = {});
 
 // A record of this move for the task's subject and milestone, with `actor` as its author. It may be invalid.

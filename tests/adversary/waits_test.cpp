@@ -1,4 +1,5 @@
-// On the states that dishonest members leave behind, tasks lead all money to rest, and announce true dates.
+// On the states that dishonest members leave behind, each compulsory task can be done, tasks lead all money to rest, and
+// they announce true dates.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
@@ -39,15 +40,25 @@ std::set<SubjectKey> unfinished(World& world) {
   return found;
 }
 
+// No record ends these: they ask for a new request, or for a draft, which the search never submits.
+const std::set<std::string_view> kOtherWork{"order_payout_again", "review_request", "submit_draft",
+                                            "redraft"};
+
 class Drain {
  public:
   Drain(World& world, std::map<std::string_view, int>& achieved) : world_(world), achieved_(achieved) {}
 
   // Returns the faults.
-  std::set<std::string> run() {
+  std::set<std::string> run(int months_min) {
     world_.turn_honest();
-    for (int month = 0; month < 48 && !unexplained().empty(); ++month) {
-      for (int round = 0; round < 200 && work(); ++round) continue;
+    for (int month = 0; month < 48; ++month) {
+      int rounds = 0;
+      while (work() && ++rounds < kRoundsMax) continue;
+      for (const PendingTask& pending :
+           rounds == kRoundsMax ? pending_tasks(world_) : std::vector<PendingTask>()) {
+        if (is_due(pending)) fail(pending, "never ends: " + pending.name());
+      }
+      if (month >= months_min && unexplained().empty()) break;
       world_.wait_until(static_cast<std::int64_t>(world_.chain.time_ms() / 1000) + 29 * kDay);
       while (world_.wait_for_deadline(0)) continue;
     }
@@ -65,37 +76,56 @@ class Drain {
     return keys;
   }
 
-  // Completes at most one task, because it may change the others.
+  [[nodiscard]] bool is_due(const PendingTask& pending) const {
+    const Task& task = pending.task;
+    return !task.optional && !task.is_upcoming && task.permitted && !task.actors.empty() &&
+           !kOtherWork.contains(task.action) && !failed_.contains(pending.name());
+  }
+
+  void fail(const PendingTask& pending, const std::string& fault) {
+    failed_.insert(pending.name());
+    faults_.insert(fault);
+  }
+
+  // Whether it has changed anything.
   bool work() {
+    bool has_worked = false;
     for (const PendingTask& pending : pending_tasks(world_)) {
-      const Task& task = pending.task;
-      if (task.optional || task.is_upcoming || !task.permitted || task.actors.empty() ||
-          failed_.contains(pending.name()))
-        continue;
+      if (!is_due(pending) || !is_still_due(pending)) continue;
       const std::uint64_t before_ms = world_.chain.time_ms();
       const Refusals refusals = work_on(world_, pending);
-      if (refusals.empty()) ++achieved_[task.action];
-      if (refusals.empty() || world_.chain.time_ms() != before_ms || !still_exists(pending)) return true;
+      if (refusals.empty()) ++achieved_[pending.task.action];
+      if (refusals.empty() || world_.chain.time_ms() != before_ms || !is_still_due(pending)) {
+        has_worked = true;
+        continue;
+      }
+      if (refusals.contains(Code::E_STOPPED)) continue;  // for some days
+      // The department has registered data, which takes some weeks.
+      if (pending.task.action == "add_resource" && ++tries_[pending.key] < 100) continue;
       failed_.insert(pending.name());
       // The coalition has taken a signer's keys, or has filled a payee's balance to its limit.
       if (refusals.contains(Code::E_POLICY) || (refusals.contains(Code::E_AMOUNT) && has_full_balances_)) {
         excused_.insert(pending.key);
-      } else if (!refusals.contains(Code::E_TYPE) && !refusals.contains(Code::E_FUNDS)) {
+      } else if (!refusals.contains(Code::E_FUNDS)) {
         std::string fault = "impossible: " + pending.name();
         for (const auto& [code, detail] : refusals) fault += fmt::format(" {} {}", name(code), detail);
-        faults_.insert(fault);
+        fail(pending, fault);
       }
     }
-    return false;
+    return has_worked;
   }
 
-  bool still_exists(const PendingTask& pending) {
-    return std::ranges::count(pending_tasks(world_), pending.name(), &PendingTask::name) != 0;
+  bool is_still_due(const PendingTask& pending) {
+    return std::ranges::any_of(pending_tasks(world_, pending.key), [&](const PendingTask& now) {
+      return now.name() == pending.name() && is_due(now);
+    });
   }
 
+  static constexpr int kRoundsMax = 100;
   World& world_;
   const bool has_full_balances_ = world_.dimensions.limits;
   std::map<std::string_view, int>& achieved_;
+  std::map<SubjectKey, int> tries_;
   std::set<std::string> faults_, failed_, excused_;
 };
 
@@ -105,11 +135,58 @@ TEST(Waits, drain_when_everybody_does_its_compulsory_tasks) {
     World world(seed, kNewestRules);
     Outcomes outcomes;
     play_moves(world, 400, kNewestRules, outcomes);
-    for (const std::string& fault : Drain(world, achieved).run())
+    // A year gives rise to reports and renewals.
+    for (const std::string& fault : Drain(world, achieved).run(seed % 4 == 0 ? 14 : 0))
       ADD_FAILURE() << "seed " << seed << ": " << fault;
   }
-  for (const char* action :
-       {"hold", "deliver", "finish", "end", "accept", "report", "pay", "confirm_account"})
+  // Those that the sequences reach often.
+  for (const char* action : {"answer_order",
+                             "sign_contract",
+                             "hold",
+                             "deliver",
+                             "finish",
+                             "end",
+                             "start_metering",
+                             "final_count",
+                             "confirm_count",
+                             "accept",
+                             "settle",
+                             "report",
+                             "reply_dispute",
+                             "rule_dispute",
+                             "confirm_account",
+                             "pay",
+                             "cut_cycle",
+                             "pay_clearing",
+                             "receive_clearing",
+                             "resume_listing",
+                             "close_period",
+                             "accept_application",
+                             "examine",
+                             "issue",
+                             "answer_request",
+                             "decide_objection",
+                             "decide_instead",
+                             "reply_objection",
+                             "renew_title",
+                             "enforce_pledge",
+                             "release_pledge",
+                             "attest_basis",
+                             "attest_deidentification",
+                             "attest_risk",
+                             "erase_after_recall",
+                             "erase_after_withdrawal",
+                             "add_resource",
+                             "set_price_cap",
+                             "report_operation",
+                             "review_entry",
+                             "revise_entry",
+                             "answer_share",
+                             "provide_share",
+                             "report_use",
+                             "sign_draft",
+                             "agree",
+                             "enact"})
     EXPECT_GT(achieved[action], 0) << action;
 }
 
