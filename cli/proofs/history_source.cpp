@@ -6,6 +6,7 @@
 #include "client/text/json_fields.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
+#include "ledger/members/identity.pb.h"
 #include "ledger/message_view.h"
 
 namespace circula::cli {
@@ -31,15 +32,15 @@ const boost::json::object& SubjectHistory::last() const {
   return events.empty() ? no_fields() : events.back().fields;
 }
 
-std::string SubjectHistory::name() const {
-  std::string latest;
+std::map<std::uint64_t, std::string> SubjectHistory::names() const {
+  std::map<std::uint64_t, std::string> given;
   for (const SubjectEvent& event : events) {
     const std::string name = text_at(object_at(event.fields, "profile"), "name") +
                              text_at(object_at(event.fields, "description"), "title") +
                              text_at(event.fields, "title");
-    if (!name.empty()) latest = name;
+    if (!name.empty()) given[event.row.log_index] = name;
   }
-  return latest;
+  return given;
 }
 
 ledger::SubjectKey key_of(std::string_view kind, const std::string& id) {
@@ -66,10 +67,11 @@ Result<std::string> HistorySource::title_id(const std::string& id) {
                              *bytes);
 }
 
-Result<std::string> HistorySource::name(const std::string& id) {
+Result<const SubjectHistory*> HistorySource::named(const std::string& id) {
+  static const SubjectHistory withheld;
   const auto found = history(ledger::parse_object_name(id) ? title_subject(id) : "org/" + id);
-  if (found) return (*found)->name();
-  return found.error().code == Code::E_WITHHELD ? Result<std::string>(std::string()) : found.error();
+  if (!found && found.error().code == Code::E_WITHHELD) return &withheld;
+  return found;
 }
 
 Result<SubjectHistory> HistorySource::cut_at_block(const ledger::Bundle& bundle,
@@ -78,6 +80,9 @@ Result<SubjectHistory> HistorySource::cut_at_block(const ledger::Bundle& bundle,
   if (bundle.block.entry.height < block().height)
     return error(Code::E_PROOF, UserMessage("the proof of {} is older than the first proof", bundle.subject));
   SubjectHistory found{facts.value.has_value()};
+  if (ledger::proto::OrgState organisation;
+      facts.value && bundle.subject.starts_with("org/") && organisation.ParseFromString(facts.value->fields))
+    found.current_name = organisation.profile().name();
   for (const ledger::HistoryRow& row : facts.answer) {
     if (row.log_index >= first_->block.index()) break;
     const boost::json::object view = ledger::effect_view(row.effect);

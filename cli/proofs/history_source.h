@@ -23,12 +23,13 @@ struct SubjectEvent {
 struct SubjectHistory {
   bool exists = false;  // it may have no events before the cutoff
   std::vector<SubjectEvent> events = {};
+  std::string current_name = {};  // of an organisation, at the time of its proof
 
   // Empty if there is no such event.
   [[nodiscard]] const boost::json::object& first() const;
   [[nodiscard]] const boost::json::object& last() const;
-  // The latest name of an organisation, asset or product.
-  [[nodiscard]] std::string name() const;
+  // The names of an organisation, asset or product, by the entry that gave them.
+  [[nodiscard]] std::map<std::uint64_t, std::string> names() const;
 };
 
 class HistorySource {
@@ -39,8 +40,8 @@ class HistorySource {
   [[nodiscard]] Result<const SubjectHistory*> history(const ledger::SubjectKey& subject);
   // "as-…" or "pd-…", for an id whose prefix is unreliable.
   [[nodiscard]] Result<std::string> title_id(const std::string& id);
-  // Of an organisation's code or a title's id. Empty if the node withholds the name.
-  [[nodiscard]] Result<std::string> name(const std::string& id);
+  // Of an organisation's code or a title's id. Empty if the node withholds its name.
+  [[nodiscard]] Result<const SubjectHistory*> named(const std::string& id);
   // E_PROOF unless the result covers the question.
   [[nodiscard]] virtual Result<ledger::EntryProofs> entries(const EntriesQuestion& question) = 0;
 

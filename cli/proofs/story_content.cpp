@@ -17,6 +17,10 @@ namespace {
 
 namespace json = boost::json;
 
+std::string renamed_text(const std::string& id, const std::string& name, const std::string& now) {
+  return tr("{} (now {})", described(id, name, {}), quoted_text(now));
+}
+
 std::string holders_words(const ledger::HolderShares& holders, const NameOf& name_of) {
   std::vector<std::string> items;
   for (const auto& [oid, ppm] : holders)
@@ -80,7 +84,10 @@ std::string rows_text(const json::array& rows, std::size_t margin, const NameOf&
     for (const json::value& one : array_at(row, "parts")) {
       const json::object& part = object_in(one);
       std::string shown = part.contains("code") ? code_text(text_at(part, "code")) : text_at(part, "text");
-      if (part.contains("party")) shown = name_of(text_at(object_at(part, "party"), "id"));
+      if (const json::object& party = object_at(part, "party"); !party.empty()) {
+        const std::string id = text_at(party, "id"), now = text_at(party, "now");
+        shown = now.empty() ? name_of(id) : renamed_text(id, text_at(party, "name"), now);
+      }
       if (part.contains("quoted")) shown = quoted_text(text_at(part, "quoted"));
       parts.push_back(part.contains("share") ? shown + " " + text_at(part, "share") : shown);
     }
@@ -204,6 +211,9 @@ std::string as_of_text(const Cutoff& cutoff) {
 ProvenContent proven_content(const TitleStory& story, const Aliases& aliases) {
   const NameOf name_of = [&](const std::string& id) {
     const auto name = story.names.find(id);
+    if (const auto changes = story.name_changes.find(id);
+        changes != story.name_changes.end() && changes->second.rbegin()->second != name->second)
+      return renamed_text(id, name->second, changes->second.rbegin()->second);
     return described(id, name == story.names.end() ? "" : name->second, aliases);
   };
   const std::string about =

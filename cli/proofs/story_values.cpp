@@ -102,7 +102,7 @@ class StoryValues {
                                      {"minute", minute_text(event.time_ms)},
                                      {"entry", std::to_string(event.entry)},
                                      {"event", word(language_, "story_events", event.kind)},
-                                     {"rows", rows(event.facts)}});
+                                     {"rows", rows(event.facts, event.entry)}});
       if (!event.id.empty()) history.back().get_object()["reference"] = event.id;
       if (event.is_open) charges.push_back(history.back());
     }
@@ -116,10 +116,20 @@ class StoryValues {
   }
 
  private:
-  [[nodiscard]] json::object party(const std::string& id) const {
+  static constexpr std::uint64_t kAtCutoff = UINT64_MAX - 1;
+
+  // An organisation has its name at that entry and, if that differs, its current name.
+  [[nodiscard]] json::object party(const std::string& id, std::uint64_t entry = kAtCutoff) const {
     const auto name = story_.names.find(id);
     if (name == story_.names.end() || name->second.empty()) return {{"id", id}};
-    return {{"id", id}, {"name", ledger::visible_text(name->second)}};
+    json::object named{{"id", id}, {"name", ledger::visible_text(name->second)}};
+    const auto changes = story_.name_changes.find(id);
+    if (changes == story_.name_changes.end()) return named;
+    const auto& names = changes->second;
+    const std::string& then = std::prev(names.upper_bound(std::max(entry, names.begin()->first)))->second;
+    named["name"] = ledger::visible_text(then);
+    if (then != names.rbegin()->second) named["now"] = ledger::visible_text(names.rbegin()->second);
+    return named;
   }
 
   [[nodiscard]] std::string term(std::string_view fact, const std::string& value) const {
@@ -128,15 +138,15 @@ class StoryValues {
   }
 
   [[nodiscard]] json::object part(FactForm form, const json::value& value, std::string_view fact,
-                                  const std::string& currency) const {
+                                  const std::string& currency, std::uint64_t entry = kAtCutoff) const {
     const json::object wrapped{{"value", value}};
     const std::string text = text_at(wrapped, "value");
     const std::int64_t number = signed_at(wrapped, "value");
     switch (form) {
       case FactForm::kNamed:
-        return {{"party", party(text)}};
+        return {{"party", party(text, entry)}};
       case FactForm::kHolders:
-        return {{"party", party(text_at(object_in(value), "oid"))},
+        return {{"party", party(text_at(object_in(value), "oid"), entry)},
                 {"share", share_text(number_at(object_in(value), "ppm"))}};
       case FactForm::kRights:
         return {{"text", word(language_, "rights", text)}};
@@ -158,7 +168,7 @@ class StoryValues {
     return {{"code", text}};
   }
 
-  [[nodiscard]] json::array rows(const json::object& facts) const {
+  [[nodiscard]] json::array rows(const json::object& facts, std::uint64_t entry = kAtCutoff) const {
     json::array list;
     for (const auto& [fact, form] : kFactForms) {
       const json::value* value = facts.if_contains(fact);
@@ -169,7 +179,7 @@ class StoryValues {
         for (const char letter : text_at(facts, fact)) items.emplace_back(std::string(1, letter));
       }
       for (const json::value& item : items) {
-        json::object one = part(form, item, fact, text_at(facts, "currency"));
+        json::object one = part(form, item, fact, text_at(facts, "currency"), entry);
         one["more"] = parts.size() + 1 < items.size();
         parts.push_back(std::move(one));
       }

@@ -321,8 +321,12 @@ class StoryReader {
     }
     ids.erase("");
     for (const std::string& id : ids) {
-      CIRCULA_TRY(auto name, source_.name(id));
-      story_.names[id] = std::move(name);
+      CIRCULA_TRY(const auto* history, source_.named(id));
+      auto names = history->names();
+      story_.names[id] = names.empty() ? "" : names.rbegin()->second;
+      if (names.empty() || ledger::parse_object_name(id)) continue;
+      if (!history->current_name.empty()) names[UINT64_MAX] = history->current_name;
+      story_.name_changes[id] = std::move(names);
     }
     return {};
   }

@@ -46,6 +46,8 @@ struct TitleStory {
   bool has_data = false;                      // only assets do
   bool is_salted = false;
   std::map<std::string, std::string> names;  // by organisation code or title id
+  // For each organisation: its names by the entry that gave them, and its current one after all entries.
+  std::map<std::string, std::map<std::uint64_t, std::string>> name_changes;
   std::map<std::uint64_t, ledger::ProvenEntry> entries;
 };
 

@@ -29,7 +29,11 @@ std::string found_rows(Names& names, api::FoundObject row) {
     const std::string name = quoted_text(row.name()), alias = names.display(oid);
     return alias == oid ? name : with_remark(name, alias);
   };
-  if (kind == "org") return with_alias(id) + "  " + id + "\n";
+  if (kind == "org") {
+    std::string former;
+    for (const std::string& name : row.former_names()) former += tr("    formerly {}\n", quoted_text(name));
+    return with_alias(id) + "  " + id + "\n" + former;
+  }
   std::string text;
   if (const std::string title = row.title(); !title.empty()) text = quoted_text(title) + "  ";
   text +=

@@ -34,7 +34,7 @@ class EventsText {
     };
     const NameOf name_of = [this](const std::string& id) {
       const bool has_name = id.starts_with("as-") || id.starts_with("pd-") || ledger::check_oid(id);
-      return described(id, has_name ? checked(source_.name(id)) : "", aliases_);
+      return described(id, has_name ? checked(latest_name(id)) : "", aliases_);
     };
     std::string text;
     for (boost::json::value& item : rows) {
@@ -58,6 +58,12 @@ class EventsText {
   }
 
  private:
+  Result<std::string> latest_name(const std::string& id) {
+    CIRCULA_TRY(const auto* history, source_.named(id));
+    const auto names = history->names();
+    return names.empty() ? std::string() : names.rbegin()->second;
+  }
+
   std::string checked(Result<std::string> found) {
     if (found) return *std::move(found);
     if (found.error().code != Code::E_WITHHELD) status_ = found.error();

@@ -278,6 +278,7 @@ constexpr Option kProofOptions[] = {
 constexpr Option kStatementOptions[] = {
     {"--income", "", "Report income (default)", Take::kFlag},
     {"--account", "", "Report an account at an exchange", Take::kFlag},
+    {"--purchases", "", "Report purchases, refunds, invoices and funds at an exchange", Take::kFlag},
     {"--org", "ORG", "Report on this @alias or oid (default: your organisation)"},
     {"--exchange", "ORG", "Select the account's exchange (default: the one that admitted the member)"},
     {"--kind", "KIND",
@@ -288,7 +289,7 @@ constexpr Option kStatementOptions[] = {
     {"--year", "YEAR", "Report a year: 2023, last or this"},
     {"--from", "DAY", "Start the period at this day, month or time"},
     {"--through,--to", "DAY", "End the period on this day, inclusive (default: today)"},
-    {"--currency", "CCY", "Report one currency, such as CNY (default: all)"},
+    {"--currency", "CCY", "Report one currency, such as CNY (default: all; CNY with --purchases)"},
     {"--format", "FORMAT",
      "Write text, csv, camt053 (accounts only), hledger or html (default: from the extension of -o FILE)"},
     {"--proof", "FILE", "Also write a proof bundle for `circula verify`"},

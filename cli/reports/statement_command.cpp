@@ -8,6 +8,7 @@
 #include "cli/documents/document.h"
 #include "cli/proofs/proof_details.h"
 #include "cli/statements/proven_statement.h"
+#include "cli/statements/purchase_statement.h"
 #include "cli/statements/recomputed_income.h"
 #include "cli/statements/statement_calls.h"
 #include "cli/statements/statement_camt.h"
@@ -16,6 +17,7 @@
 #include "cli/statements/statement_names.h"
 #include "cli/statements/statement_period.h"
 #include "cli/statements/statement_subjects.h"
+#include "cli/statements/unsettled_sales.h"
 #include "client/files/local_file.h"
 #include "client/nodes/responses.h"
 #include "client/nodes/subject_path.h"
@@ -84,6 +86,8 @@ Result<StatementFormat> format_of(Shell& shell, const Arguments& arguments) {
 Result<void> check_format(StatementFormat format, const Arguments& arguments) {
   if (arguments.has("calls") && (format != StatementFormat::kText || arguments.has("account")))
     return error(Code::E_USAGE, "--calls applies only to --income, as text or JSON");
+  if (arguments.has("purchases") && format != StatementFormat::kText && format != StatementFormat::kCsv)
+    return error(Code::E_USAGE, "--purchases writes text, JSON or csv; for other formats, use --account");
   if (format != StatementFormat::kCamt053) return {};
   if (!arguments.has("account"))
     return error(Code::E_USAGE, "camt.053 requires --account; for income, use csv or hledger");
@@ -113,7 +117,8 @@ struct StatementAnswer {
   std::vector<Recomputed> recomputed;             // of each, with --recompute
   std::vector<std::vector<MeteredIncome>> calls;  // of each, with --calls
   HoldsByCurrency holds;                          // for a journal
-  bool lists_currencies = false;                  // which only the node's word supports
+  UnsettledSales unsettled;
+  bool lists_currencies = false;  // which only the node's word supports
 
   // People and proof files omit the usual currency if only others were used.
   [[nodiscard]] bool is_shown(const ProvenStatement& statement) const {
@@ -216,7 +221,7 @@ std::string text_of(const StatementAnswer& answer, const NameOf& name_of, std::s
         (text.empty() ? "" : "\n") + statement_text(statement, name_of, width) + recomputed_text(answer, at);
     if (!answer.calls.empty()) text += metered_income_text(answer.calls[at], name_of);
   }
-  return text + currencies_text(answer);
+  return text + currencies_text(answer) + answer.unsettled.text;
 }
 
 // The first currency at the top, as ever; the others in a list of their own.
@@ -243,6 +248,8 @@ Result<boost::json::object> json_of(const StatementAnswer& answer, const Stateme
   }
   if (answer.lists_currencies) unverified.emplace_back("other_currencies");
   if (!others.empty()) first["other_currencies"] = std::move(others);
+  if (!answer.unsettled.json.empty()) first["unsettled"] = answer.unsettled.json;
+  if (!answer.unsettled.json.empty() || !answer.unsettled.text.empty()) unverified.emplace_back("unsettled");
   first["unverified"] = std::move(unverified);
   return first;
 }
@@ -263,7 +270,7 @@ void note_result(Shell& shell, const StatementAnswer& answer, const Arguments& a
                                   : tr("{}, {}, closing balance {}\n", period, lines, amount);
     text += statement.footing() + recomputed_text(answer, at);
   }
-  text += currencies_text(answer);
+  text += currencies_text(answer) + answer.unsettled.text;
   text.pop_back();
   shell.terminal().note(text);
 }
@@ -358,6 +365,10 @@ Result<int> statement(Shell& shell, const Arguments& arguments) {
   }
   CIRCULA_TRY(auto subjects, statement_subject(names, arguments, home.settings.oid));
   if (subjects.owner != home.settings.oid) read_as(shell, client, subjects.owner);
+  if (arguments.has("purchases")) {
+    CIRCULA_TRY(const auto account, proven_statement(client, subjects.keys.front(), *period, policy));
+    return show_purchases(shell, client, account, format == StatementFormat::kCsv);
+  }
   StatementAnswer answer;
   answer.lists_currencies = !arguments.has("currency");
   if (answer.lists_currencies) {
@@ -387,6 +398,9 @@ Result<int> statement(Shell& shell, const Arguments& arguments) {
     if (!frozen.empty()) shell.terminal().note(frozen);
   }
   if (!arguments.has("account") && !shell.json()) note_share_changes(shell, client, subjects.owner, *period);
+  if (!arguments.has("account")) {
+    CIRCULA_TRY(answer.unsettled, unsettled_sales(names, subjects.owner, policy));
+  }
   if (format == StatementFormat::kDocument) return show_document(shell, client, answer, arguments);
   if (format == StatementFormat::kText) return show_text(shell, statement_names, answer);
   return show_export(shell, client, statement_names, arguments, format, answer);

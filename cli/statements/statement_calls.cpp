@@ -11,6 +11,7 @@
 #include "client/text/columns.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
+#include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/market/tariff.h"
@@ -107,17 +108,17 @@ std::string metered_income_text(std::span<const MeteredIncome> events, const Nam
   for (const MeteredIncome& one : events) {
     const ledger::proto::BilledUsage& usage = one.bill.metered();
     const std::string& currency = one.bill.currency();
-    const boost::json::object shown = ledger::json_view(usage);
+    const std::string listing =
+        ledger::object_text(ledger::ObjectKind::kListing, ledger::short_id(usage.listing()));
     text += "\n" + tr("Calls behind {}, {}\n", short_id(one.event), name_of(one.product));
     text += aligned_rows({
         {tr("Metered use"), tr("{} calls in {}", usage.units(), code_text(usage.month()))},
-        {tr("Tariff"),
-         fmt::format("tariff/{}/{}", short_id(text_at(shown, "listing")), usage.price_version())},
+        {tr("Tariff"), fmt::format("tariff/{}/{}", short_id(listing), usage.price_version())},
         {tr("Price by the tariff"), amount_text(price_by_tariff(one), currency)},
         {tr("Bill"),
          tr("{}, based on {}", amount_text(one.bill.amount_minor(), currency), bill_basis_text(one))},
         {tr("Income"), amount_text(one.income_minor, currency)},
-        {tr("Log digest"), text_at(object_at(shown, "log"), "digest")},
+        {tr("Log digest"), crypto::to_hex(crypto::as_bytes(usage.log().digest()))},
     });
     text += "  " + summary_phrase("tariff", ledger::json_view(one.tariff), {}, currency) + "\n";
   }

@@ -22,7 +22,11 @@ Result<std::string> exchange_of_account(Names& names, const Arguments& arguments
 }  // namespace
 
 Result<void> check_statement_words(const Arguments& arguments) {
-  const bool of_account = arguments.has("account");
+  for (const char* option : {"income", "account", "kind", "recompute", "calls", "proof"}) {
+    if (arguments.has("purchases") && arguments.has(option))
+      return error(Code::E_USAGE, UserMessage("--purchases and --{} cannot be combined", option));
+  }
+  const bool of_account = arguments.has("account") || arguments.has("purchases");
   if (of_account && arguments.has("income"))
     return error(Code::E_USAGE, "--income and --account cannot be combined");
   if (of_account && arguments.has("recompute"))
@@ -50,7 +54,8 @@ Result<StatementSubjects> statement_subject(Names& names, const Arguments& argum
   // The accounts of an exchange itself need only its name.
   const bool is_named = is_of_exchange(kind) && arguments.has("exchange") && !arguments.has("org");
   CIRCULA_TRY(auto owner, names.oid(is_named ? arguments.text("exchange") : arguments.text("org", own)));
-  if (!arguments.has("account")) return StatementSubjects{owner, {ledger::income_key(owner, currency)}};
+  if (!arguments.has("account") && !arguments.has("purchases"))
+    return StatementSubjects{owner, {ledger::income_key(owner, currency)}};
   CIRCULA_TRY(auto exchange, exchange_of_account(names, arguments, owner));
   return StatementSubjects{owner, {ledger::account_key(kind, owner, exchange, currency)}};
 }

@@ -146,7 +146,7 @@ void add_performance_tasks(Execution& execution, const LiveContract& contract, s
 // Routine sales need no clerk, so the exchange steps in only if the seller keeps the other payees waiting.
 void add_purchase_settlement(Execution& execution, const LiveContract& contract,
                              const proto::MilestoneState& milestone, TaskList& list) {
-  constexpr Seconds kSellersTime = 30 * kSecondsPerDay;
+  constexpr Seconds kSellersTime = 10 * kSecondsPerDay;
   Task task{.action = "settle",
             .actors = {contract.state.seller()},
             .due_ms = ledger_ms(milestone.accepted_at_s() + kSellersTime),

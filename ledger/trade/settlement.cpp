@@ -147,16 +147,20 @@ constexpr SubjectFields kSettlementSubjects[] = {
 const Family kSettlementFamily = {
     "settlement", kSettlementRecords, kSettlementEffects, kSettlementSubjects, {}};
 
+Result<Distribution> estimate_income(Execution& execution, const proto::ContractState& contract,
+                                     std::int64_t accepted_at_s, std::int64_t amount_minor) {
+  LedgerAgreements agreements(execution);
+  pin_versions(agreements, contract);
+  return distribute({product_name(short_id(contract.product())), accepted_at_s, amount_minor}, agreements,
+                    LedgerBook(execution, origin_at(contract.exchange())), kRecordDistributionLimits);
+}
+
 Result<void> check_reportable(Execution& execution, const ShortId& id, const proto::ContractState& contract,
                               std::int64_t amount_minor) {
   CIRCULA_TRY(active_organisation(execution, contract.seller(), {}));
   CIRCULA_TRY(active_organisation(execution, contract.buyer(), {}));
   CIRCULA_TRY(permit_reported_settlement(execution, id, contract, execution.time_s(), {}));
-  LedgerAgreements agreements(execution);
-  pin_versions(agreements, contract);
-  const auto distribution =
-      distribute({product_name(short_id(contract.product())), execution.time_s(), amount_minor}, agreements,
-                 LedgerBook(execution, origin_at({})), kRecordDistributionLimits);
+  const auto distribution = estimate_income(execution, contract, execution.time_s(), amount_minor);
   if (distribution) return {};
   // The detail could disclose confidential terms.
   return error(distribution.error().code,

@@ -35,6 +35,10 @@ using PostMoney = std::function<Result<MoneyByPayee>(const Distribution&)>;
                                         const proto::ContractState& contract, std::int64_t accepted_at_s,
                                         const PostMoney& post);
 
+// How a milestone with this amount and time of acceptance would be shared now.
+[[nodiscard]] Result<Distribution> estimate_income(Execution& execution, const proto::ContractState& contract,
+                                                   std::int64_t accepted_at_s, std::int64_t amount_minor);
+
 // Whether the parties of a reported deal could settle this amount with an acceptance at the current time.
 [[nodiscard]] Result<void> check_reportable(Execution& execution, const ShortId& id,
                                             const proto::ContractState& contract, std::int64_t amount_minor);

@@ -255,14 +255,16 @@ void wait_for_history(const ContextPtr& context, Routes& routes) {
 
 ledger::Result<RouteTable> Api::routes() const {
   Routes all;
-  for (auto* group : {&submission_routes,     &record_routes,        &subject_routes,      &related_routes,
-                      &market_routes,         &search_routes,        &proof_routes,        &log_routes,
-                      &event_routes,          &status_routes,        &nodes_routes,        &rules_routes,
-                      &session_routes,        &restriction_routes,   &export_total_routes, &report_routes,
-                      &asset_report_routes,   &coverage_routes,      &task_routes,         &duty_routes,
-                      &import_routes,         &dcat_routes,          &unused_routes,       &browse_routes,
-                      &sharing_report_routes, &change_routes,        &entitlement_routes,  &reader_routes,
-                      &receipt_routes,        &history_entry_routes, &timeline_routes}) {
+  for (auto* group :
+       {&submission_routes,     &record_routes,        &subject_routes,      &related_routes,
+        &market_routes,         &search_routes,        &proof_routes,        &log_routes,
+        &event_routes,          &status_routes,        &nodes_routes,        &rules_routes,
+        &session_routes,        &restriction_routes,   &export_total_routes, &report_routes,
+        &asset_report_routes,   &coverage_routes,      &task_routes,         &duty_routes,
+        &import_routes,         &dcat_routes,          &unused_routes,       &browse_routes,
+        &sharing_report_routes, &change_routes,        &entitlement_routes,  &reader_routes,
+        &receipt_routes,        &history_entry_routes, &timeline_routes,     &purchase_report_routes,
+        &unsettled_routes}) {
     Routes routes = group(context_);
     const bool is_of_node = group == &status_routes || group == &nodes_routes || group == &rules_routes ||
                             group == &session_routes;

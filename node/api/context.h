@@ -85,6 +85,8 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes market_routes(const ContextPtr& context);
 [[nodiscard]] Routes report_routes(const ContextPtr& context);
 [[nodiscard]] Routes asset_report_routes(const ContextPtr& context);
+[[nodiscard]] Routes purchase_report_routes(const ContextPtr& context);
+[[nodiscard]] Routes unsettled_routes(const ContextPtr& context);
 [[nodiscard]] Routes coverage_routes(const ContextPtr& context);
 [[nodiscard]] Routes unused_routes(const ContextPtr& context);
 [[nodiscard]] Routes sharing_report_routes(const ContextPtr& context);

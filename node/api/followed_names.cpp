@@ -1,12 +1,14 @@
 #include "node/api/followed_names.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/assets/asset.pb.h"
 #include "ledger/assets/product.pb.h"
-#include "ledger/members/identity.pb.h"
+#include "ledger/members/identity.h"
+#include "ledger/members/organisation.h"
 #include "node/api/entry_search.h"
 #include "node/api/folded_text.h"
 #include "node/api/simplified_chinese.h"
@@ -105,10 +107,33 @@ ledger::Result<std::string> organisation_name(const Backend& backend, const std:
   return *organisation ? (*organisation)->profile().name() : std::string();
 }
 
+ledger::Result<std::vector<std::string>> former_names(const ledger::LogIndex& index,
+                                                      const SubjectKey& organisation,
+                                                      const ledger::Subject& subject) {
+  constexpr std::uint64_t kChangesMax = 1'000, kNamesMax = 16;
+  const std::uint64_t count = subject.count();
+  CIRCULA_TRY(const auto rows, index.history(organisation, count - std::min(count, kChangesMax), count));
+  ledger::proto::OrgState state;
+  state.ParseFromString(subject.fields);
+  std::vector<std::string> names;
+  for (const ledger::HistoryRow& row : std::views::reverse(rows)) {
+    CIRCULA_TRY(const auto effect, ledger::decode_effect(row.effect));
+    ledger::proto::OrgRegistered registered;
+    ledger::proto::OrgUpdated updated;
+    if (effect.type == ledger::kEffectOrgRegistered) registered.ParseFromString(effect.fields);
+    if (effect.type == ledger::kEffectOrgUpdated) updated.ParseFromString(effect.fields);
+    std::string name = registered.profile().name() + updated.profile().name();
+    if (name.empty() || name == state.profile().name() || std::ranges::contains(names, name)) continue;
+    names.push_back(std::move(name));
+    if (names.size() == kNamesMax) break;
+  }
+  return names;
+}
+
 // Rows that were folded without the dictionaries are rebuilt once these are installed. Increment the number
 // after changing a released label that listings are found by.
 std::string_view FollowedNames::version() const {
-  return check_chinese_dictionaries() ? "names 4" : "names 4 without OpenCC";
+  return check_chinese_dictionaries() ? "names 5" : "names 5 without OpenCC";
 }
 
 bool FollowedNames::follows(SubjectKind kind) const {
@@ -131,6 +156,8 @@ ledger::Result<void> FollowedNames::note(const views::Change& change, ledger::Wr
     put(std::move(*name), rows);
     return {};
   }
+  CIRCULA_TRY(const auto former, former_names(change.index, change.key, change.subject));
+  for (const std::string& one : former) name->summary += folded_text(one) + " ";
   const auto stored = rows.get(name_row(change.key));
   if (!stored) return stored.error();
   // Titles may have been noted under the cached name before the organisation had a row.

@@ -20,6 +20,11 @@ namespace circula::node::api {
 // Empty if there is no such organisation.
 [[nodiscard]] ledger::Result<std::string> organisation_name(const Backend& backend, const std::string& oid);
 
+// Its last 16 other names, the newest first.
+[[nodiscard]] ledger::Result<std::vector<std::string>> former_names(const ledger::LogIndex& index,
+                                                                    const ledger::SubjectKey& organisation,
+                                                                    const ledger::Subject& subject);
+
 class FollowedNames final : public views::View {
  public:
   // REQUIRES: the backend outlives this.

@@ -40,7 +40,7 @@ struct FoldedName {
   std::string owner;  // the name of who applied for the title, or made the product; a listing's product
   std::string number;
   bool is_over = false;
-  std::string summary{};  // of an asset or a catalogue entry
+  std::string summary{};  // of an asset or a catalogue entry; an organisation's former names
   bool operator==(const FoldedName&) const = default;
 };
 

@@ -195,6 +195,10 @@ ledger::Result<json::object> found_view(const Backend& backend, const SubjectKey
   put("certificate", fields, "certificate");
   put("valid_to_s", fields, "valid_to_s");
   if (has_lapsed(subject, backend.status().ledger_time_ms)) view["status"] = "lapsed";
+  if (subject.kind == ledger::SubjectKind::kOrg) {
+    CIRCULA_TRY(const auto former, former_names(backend.index(), key, subject));
+    if (!former.empty()) view["former_names"] = json::array(former.begin(), former.end());
+  }
   if (subject.kind == ledger::SubjectKind::kListing) {
     CIRCULA_TRY(const auto product, listed_product(backend, key));
     view["title"] = product.description.title();
@@ -274,8 +278,18 @@ struct Question {
   std::size_t limit = 0;
   std::optional<PageEnd> cursor;
   std::vector<std::string> kinds;  // empty: all
-  std::function<bool(const SubjectKey&)> is_withheld;
+  std::function<bool(const NamePlace&)> is_withheld;
 };
+
+// A match would reveal the words of a withheld former name. The organisation's current name still finds it.
+bool may_match_withheld_name(const Backend& backend, const WithheldTexts& texts, const NamePlace& place) {
+  if (place.how != NamePlace::How::kDetails || ledger::kind_of(place.key) != ledger::SubjectKind::kOrg)
+    return false;
+  const auto subject = backend.subject(place.key);
+  if (!subject || !*subject) return true;
+  const auto former = former_names(backend.index(), place.key, **subject);
+  return !former || std::ranges::any_of(*former, [&](const std::string& name) { return texts.has(name); });
+}
 
 ledger::Result<std::vector<std::string>> searched_kinds(const Request& request) {
   constexpr std::string_view kKinds[] = {"asset", "product", "listing", "catalogue", "org"};
@@ -291,7 +305,11 @@ ledger::Result<std::vector<std::string>> searched_kinds(const Request& request) 
 
 ledger::Result<Question> read_question(const Context& context, const Request& request) {
   Question question;
-  question.is_withheld = withheld_from_search(context, request).includes;
+  question.is_withheld = [&backend = context.backend, texts = texts_withheld_from(context, request.caller),
+                          includes =
+                              withheld_from_search(context, request).includes](const NamePlace& place) {
+    return includes(place.key) || (texts && may_match_withheld_name(backend, *texts, place));
+  };
   question.text = request.query_value("q").value_or("");
   const std::size_t begin = question.text.find_first_not_of(' ');
   if (begin == std::string::npos) return error(Code::E_REQUEST, "the search text q is required", "q");
@@ -320,7 +338,7 @@ Answer by_words(const Backend& backend, const NameIndex& names, const Question& 
     for (std::size_t wanted = question.limit + 1;; wanted *= 4) {
       std::vector<NamePlace> found = names.find(question.text, after, wanted, in_pairs, kinds);
       const bool is_all = found.size() < wanted;
-      std::erase_if(found, [&](const NamePlace& place) { return question.is_withheld(place.key); });
+      std::erase_if(found, question.is_withheld);
       if (is_all || found.size() > question.limit) return found;
     }
   };

@@ -56,6 +56,39 @@ Schema tax_report_schema() {
                 {has("height", decimal()), has("exchange", text()), has("sellers", list_of(seller))});
 }
 
+Schema named_amounts(std::initializer_list<std::string> names) {
+  Members members;
+  for (const std::string& name : names) members.push_back({name + "_minor", decimal()});
+  return object({members});
+}
+
+Schema purchase_report_schema() {
+  const Schema kind =
+      word_of({"deposit", "deposit_corrected", "purchase", "refund", "income", "income_refunded", "guarantee",
+               "payout", "payout_returned", "move", "seizure", "waiver", "receivable", "receivable_cleared",
+               "payable", "payable_cleared", "suspense", "suspense_cleared", "other"});
+  const Schema line =
+      object({has("entry", decimal()), time("time"), has("kind", kind), has("amount_minor", decimal()),
+              has("balance_minor", decimal()), may_have("party", text()), may_have("product", text()),
+              may_have("sale", text()), may_have("contract", text()), may_have("order", text()),
+              may_have("invoice", hex())});
+  const Schema balances = named_amounts({"available", "reserved", "suspense", "receivable", "payable"});
+  return object(
+      "The changes of a member's available and reserved funds in a period",
+      {has("org", text()), has("exchange", text()), has("currency", text()), has("opening", balances),
+       has("totals", named_amounts({"deposits", "income", "spending", "refunds", "payouts", "other"})),
+       has("closing", balances), has("lines", list_of(line)), has("names", keyed_by("id", text()))});
+}
+
+Schema open_sale_schema() {
+  return object(
+      "An open contract. It has details only if it would pay the payee",
+      {has("contract", text()), may_have("product", text()), may_have("seller", text()),
+       may_have("exchange", text()), may_have("accepted", flag()), may_have("amount_minor", decimal()),
+       may_have("share_minor", decimal()), may_have_time("since"),
+       may_have("actors", list_of(word_of({"seller", "buyer", "exchange"}))), may_have("blocked", flag())});
+}
+
 Schema coverage_schema() {
   const Schema standard =
       object({has("standard", text()), has("claimed", number()), has("attested", number())});
@@ -84,6 +117,14 @@ Schemas market_schemas() {
           {"TaxReport", tax_report_schema()},
           {"AssetCandidates", object("The keys of the subjects that an asset report must examine",
                                      {has("holder", text()), has("candidates", list_of(text()))})},
+          {"PurchaseReport", purchase_report_schema()},
+          {"OpenSale", open_sale_schema()},
+          {"UnsettledAgreement",
+           object({has("agreement", text()), has("currency", text()), has("counter_version", decimal()),
+                   has("contracts", list_of(named("OpenSale")))})},
+          {"Unsettled", object("The open contracts of a payee's agreements",
+                               {has("payee", text()), time("ledger_time"),
+                                has("agreements", list_of(named("UnsettledAgreement")))})},
           {"Coverage", coverage_schema()},
           {"CoverageFigure", word_of({"claimed", "attested", "members", "with_cdo"})},
           {"MarketCounts", counts_schema()},

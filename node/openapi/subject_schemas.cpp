@@ -145,7 +145,7 @@ Schemas subject_schemas() {
        object({has("kind", text()), has("id", text()), may_have("subject", text()), has("href", text()),
                may_have("title", text()), may_have("name", text()), may_have("oid", text()),
                may_have("status", text()), may_have("certificate", text()), may_have("valid_to_s", decimal()),
-               may_have("voucher", text())})},
+               may_have("voucher", text()), may_have("former_names", list_of(text()))})},
       {"PaidTo", object("The bank account behind a payout's digest",
                         {has("status", word_of({"registered", "withdrawn since", "not registered"})),
                          may_have("bank_name", text()), may_have("last_four", text())})},

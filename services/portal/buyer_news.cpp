@@ -4,6 +4,7 @@
 #include <set>
 
 #include "client/nodes/responses.h"
+#include "ledger/agreements/event_refund.h"
 #include "ledger/trade/contract.h"
 #include "node/runtime/event_log.h"
 #include "services/portal/notices.h"
@@ -56,7 +57,28 @@ Result<void> add_news(Nodes& nodes, api::Change change, News& news) {
   return {};
 }
 
+// `deal` is a hold or a sale.
+void note_statement(Sql& sql, api::Change change, const auto& deal) {
+  if (deal.exchange().empty()) return;
+  sql.run("INSERT OR IGNORE INTO statements VALUES (?, ?, ?, ?)",
+          ledger::month_key(static_cast<ledger::Seconds>(change.time_ms() / 1000)), deal.buyer(),
+          deal.exchange(), deal.currency());
+}
+
 }  // namespace
+
+void announce_statements(Sql& sql, std::int64_t ledger_ms) {
+  const std::string current = ledger::month_key(ledger_ms / 1000);
+  for (auto row = sql.query("SELECT * FROM statements WHERE month < ?", current); row.executeStep();) {
+    const std::string month = text_in(row, "month"), currency = text_in(row, "currency"),
+                      oid = text_in(row, "oid"), exchange = text_in(row, "exchange");
+    notify(
+        sql, oid,
+        {[&] { return tr("Your purchase statement is ready ({}/{})", month.substr(5), month.substr(0, 4)); },
+         fmt::format("#/account/purchases/{}?exchange={}&currency={}", month, exchange, currency)});
+  }
+  sql.run("DELETE FROM statements WHERE month < ?", current);
+}
 
 Result<std::set<std::string>> licensees_under(Nodes& nodes, std::vector<std::string> titles,
                                               bool with_derived) {
@@ -103,6 +125,9 @@ Result<bool> announce_news(Site& site, Nodes& nodes) {
   CIRCULA_TRY(site.store.write([&](Sql& sql) -> Result<void> {
     for (const auto& [oid, notice] : news) notify(sql, oid, notice);
     for (const api::Change& change : page.changes()) {
+      if (change.kind() == "hold") note_statement(sql, change, change.value<api::HoldState>());
+      if (change.effect().type() == ledger::kEffectEventRefunded)
+        note_statement(sql, change, change.value<api::EventState>());
       if (change.kind() == "deposit")
         sql.run("DELETE FROM asked WHERE asker = ? AND action = 'credit_transfer'",
                 change.value<api::DepositState>().oid());

@@ -88,7 +88,8 @@ int erase_organisation(Sql& sql, const std::string& oid) {
        {"DELETE FROM key_names WHERE oid = ?", "DELETE FROM recipients WHERE party = ?",
         "DELETE FROM listed_threads WHERE party = ?", "DELETE FROM invoice_details WHERE oid = ?",
         "DELETE FROM lost_records WHERE oid = ?", "DELETE FROM asked WHERE asker = ?",
-        "DELETE FROM saved_sales WHERE oid = ?", "DELETE FROM visitor_enquiries WHERE recipient = ?"})
+        "DELETE FROM saved_sales WHERE oid = ?", "DELETE FROM visitor_enquiries WHERE recipient = ?",
+        "DELETE FROM statements WHERE oid = ?"})
     rows += sql.run(statement, oid);
   sql.run("DELETE FROM recipients WHERE party = ?", owner_of_removed_channels(oid));
   sql.run("INSERT OR IGNORE INTO erasing SELECT owner, digest, owner FROM uploads WHERE owner = ?", oid);

@@ -50,8 +50,9 @@ Notice lower_price_notice(const std::string& order) {
 }
 
 Notice invoice_notice(const std::string& contract, const std::string& order) {
-  return {[=] { return tr("An invoice for your purchase is ready ({})", brief_id(order)); },
-          "#/deal/" + percent_encoded(contract)};
+  return {
+      [=] { return tr("The invoice or settlement note for your purchase is ready ({})", brief_id(order)); },
+      "#/deal/" + percent_encoded(contract)};
 }
 
 Notice freeze_notice(bool is_lifted) {

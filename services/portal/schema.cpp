@@ -126,6 +126,9 @@ CREATE INDEX IF NOT EXISTS enquiries_of_recipient ON visitor_enquiries (recipien
 CREATE INDEX IF NOT EXISTS enquiries_by_time ON visitor_enquiries (created_ms);
 -- The position in the change feed up to which buyers have been notified.
 CREATE TABLE IF NOT EXISTS feed AS SELECT 'latest' AS position;
+-- The purchase statements that will be announced when their month ends.
+CREATE TABLE IF NOT EXISTS statements (
+  month TEXT, oid TEXT, exchange TEXT, currency TEXT, PRIMARY KEY (month, oid, exchange, currency)) STRICT, WITHOUT ROWID;
 
 -- The receipts that members have handed in. `answer` is empty until the operator has settled the matter.
 CREATE TABLE IF NOT EXISTS lost_records (

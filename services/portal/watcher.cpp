@@ -58,6 +58,7 @@ void Watcher::follow_feed() {
   const std::uint64_t until_ms = node::mono_ms() + kPollMs / kSweepRestFactor;
   Result<bool> has_more = true;
   while (has_more && *has_more && node::mono_ms() < until_ms) has_more = announce_news(site_, nodes_);
+  has_read_feed_ = has_more && !*has_more;
   if (!has_more)
     node::log_event(node::LogLevel::kWarn, "ledger_not_followed",
                     {{"reason", has_more.error().detail.text()}});
@@ -139,6 +140,7 @@ Result<void> Watcher::sweep() {
   // Now their counts are current.
   return site_.store.write([&](Sql& sql) -> Result<void> {
     queue_summaries(sql, ledger_ms_);
+    if (has_read_feed_) announce_statements(sql, ledger_ms_);
     if (sql.run("UPDATE portal SET is_restored = 0 WHERE is_restored") != 0)
       notify(sql, site_.oid,
              {[] {

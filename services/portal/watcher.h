@@ -37,7 +37,8 @@ class Watcher {
   std::int64_t ledger_ms_ = 0;
   std::string height_;
   std::uint64_t next_poll_ms_ = 0, next_sweep_ms_ = 0, next_housekeeping_ms_ = 0, next_maintenance_ms_ = 0;
-  bool is_failing_ = false;  // until the next poll
+  bool is_failing_ = false;     // until the next poll
+  bool has_read_feed_ = false;  // to its end, at the last poll
   int sweeps_owed_ = 0;
   TaskList* sweeping_ = nullptr;
   std::int64_t sweep_began_ms_ = 0;

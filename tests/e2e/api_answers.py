@@ -141,6 +141,9 @@ def search(caller):
     for organisation in ids_of(caller, "org"):
         caller.call("getTaxReport", f"?exchange={organisation}&from=2020-01")
         caller.call("listAssetCandidates", f"?holder={organisation}&before=2027-01-01")
+        caller.call("listUnsettled", f"?payee={organisation}")
+        for venue in ids_of(caller, "bank"):
+            caller.call("getPurchaseReport", "?org={}&exchange={}&currency={}".format(organisation, *venue.split("/")))
     for group in caller.call("listUnused", "?limit=10")["groups"]:
         caller.call("listUnusedItems", "?holder={holder}&kind={kind}&province={province}".format(**group))
     for kind in "listing", "catalogue":

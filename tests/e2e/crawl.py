@@ -96,6 +96,8 @@ def targets(auditor, words=()):
         "/v1/coverage/items": ["figure=members"],
         "/v1/unused/items": [f"holder={oid}&kind={kind}" for oid in oids for kind in ("asset", "catalogue")],
         "/v1/reports/tax": [f"exchange={oid}" for oid in oids],
+        "/v1/reports/purchases": [f"org={oid}&exchange={key.split('/')[1]}" for oid in oids for key in keys["bank"]],
+        "/v1/reports/unsettled": [f"payee={oid}" for oid in oids],
         "/v1/reports/assets": [f"holder={oid}&before=2030-01-01" for oid in oids],
     }
     assert not auditor.json("/v1/changes?limit=10000")["more"]

@@ -100,7 +100,7 @@ class Causes(MailTest):
         self.portal.kill()
         self.seller.submit("exchange-a", f"settle {contract} --amount 100.00 --invoice", self.seller.document())
         self.portal.start()
-        self.assertIn("An invoice for your purchase", buyer.wait(f"/#/deal/{contract}").text)
+        self.assertIn("settlement note for your purchase", buyer.wait(f"/#/deal/{contract}").text)
 
         freeze = "--reason inquiry --document"
         self.seller.submit("regulator", f"freeze {offer.asset} --only {freeze}", self.seller.document())
@@ -256,6 +256,20 @@ class Causes(MailTest):
         self.assert_invalid(self.provider.subscribe({"kind": "sms", "address": "1"}))
         self.assert_invalid(self.provider.subscribe(*(Mailbox(self.server).channel for _ in range(9))))
         self.assertEqual(self.provider.get("/v1/preferences").json, before)
+
+
+class MonthEnd(MailTest):
+    def test_a_buyer_hears_of_its_statement_once_the_month_has_ended(self) -> None:
+        self.portal.start()
+        buyer, rival = self.subscribe(self.buyer), self.subscribe(self.rival)
+        self.seller.delivered_contract(self.seller.offer(), self.seller.document())
+        self.portal.await_idle()
+        self.assertEqual(buyer.count("/#/account/purchases/"), 0)
+        self.seller.advance("--by", "32d")
+        self.assertIn("purchase statement is ready (03/2026)", buyer.wait("/#/account/purchases/2026-03?").text)
+        self.seller.advance("--by", "32d")
+        self.portal.await_idle()
+        self.assertEqual((buyer.count("/#/account/purchases/"), rival.count("/#/account/purchases/")), (1, 0))
 
 
 class Calendar(MailTest):

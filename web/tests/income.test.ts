@@ -20,6 +20,7 @@ const answers = {
   "/v1/whoami": who,
   "/v1/clock": { ledger_time_ms: String(Date.parse("2023-06-02T18:40:00+08:00")) },
   "/v1/policy": vector("policy.txt"),
+  "/v1/reports/unsettled": { agreements: [] },
   [`/v1/subjects/org/${buyer}`]: subject(`org/${buyer}`, { profile: { name: "Tide Analytics" } }),
 };
 

@@ -19,7 +19,7 @@ const kinds = [
 ];
 const templates = Object.fromEntries(kinds.map((kind) => [kind, read(`definitions/documents/${kind}.html`)]));
 
-/** @typedef {Record<string, object> & { standards: object, timeline: object }} Lists */
+/** @typedef {Record<string, object> & { standards: object, purchase_report: object, timeline: object }} Lists */
 /** @type {{ coded: string[], ends: string[], en: Lists, zh: Lists }} */
 const { coded, ends, en, zh } = JSON.parse(read("definitions/documents/words.json"));
 const shared = ["rights", "subjects", "terms", "task_actions", "task_outcomes", "purposes", "categories"];
@@ -30,7 +30,7 @@ const [enTerms, zhTerms] = lists((list) => shared.includes(list) && !list.starts
 const [enTasks, zhTasks] = lists((list) => list.startsWith("task_"));
 const isStory = (/** @type {string} */ list) => list.startsWith("story_");
 const [enStory, zhStory] = lists(isStory);
-const separate = [...shared, "standards", "timeline"];
+const separate = [...shared, "standards", "timeline", "purchase_report"];
 const [enWords, zhWords] = lists((list) => !separate.includes(list) && !isStory(list));
 /** @param {unknown} value */
 const written = (value) => JSON.stringify(value, undefined, 2);
@@ -53,6 +53,10 @@ writeModule(
   `export const timelineWords = ${written({ en: en.timeline, zh: zh.timeline })};`,
 );
 writeModule("story_words", `export const storyWords = ${written({ en: enStory, zh: zhStory })} as const;`);
+writeModule(
+  "purchase_words",
+  `export const purchaseWords = ${written({ en: en.purchase_report, zh: zh.purchase_report })} as const;`,
+);
 writeModule(
   "standards",
   `/** Short titles of some national standards, by code. Neither the selection nor the wording is official. */

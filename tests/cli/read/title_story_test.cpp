@@ -126,6 +126,28 @@ class TitleStories : public node::testing::ApiServer {
   ShortId asset_{}, product_{};
 };
 
+TEST_F(TitleStories, name_an_organisation_as_it_was_called_and_as_it_is_called_now) {
+  const auto rename = [&](const std::string& name) {
+    chain.advance_ms(2 * made::kDayMs);
+    ledger::proto::Org body;
+    body.mutable_update()->set_oid(chain.oid("provider"));
+    body.mutable_update()->mutable_profile()->set_name(name);
+    chain.must(made::spec("provider", node::testing::kOrg, body));
+  };
+  rename("Harbour <Data>");
+  const std::string day = ledger::day_key(static_cast<ledger::Seconds>(chain.time_ms() / 1000));
+  rename("Summit");
+  const std::string file =
+      extract("regulator", "renamed.en", {"history", asset(), "--right", "H", "--as-of", day});
+  const std::string page = ledger::test::read_text(file);
+  EXPECT_THAT(page, HasSubstr("<th><q>Harbour &lt;Data&gt;</q> (now <q>Summit</q>) <small>"));
+  EXPECT_THAT(page, HasSubstr("<dd><q>provider</q> (now <q>Summit</q>) <small>"));
+  EXPECT_THAT(as("regulator", {"verify", file}).out, HasSubstr("(now \"Summit\")"));
+  const std::string today = as("regulator", {"title", asset()}).out;
+  EXPECT_THAT(today, HasSubstr("is held by \"Summit\""));
+  EXPECT_THAT(today, HasSubstr("\"provider\" (" + chain.oid("provider") + ") (now \"Summit\")"));
+}
+
 TEST_F(TitleStories, show_the_price_and_all_signers_of_a_transfer_to_its_parties_only) {
   transfer_in_two_steps();
   for (const char* reader : {"provider", "vendor-b", "registrar", "regulator"}) {

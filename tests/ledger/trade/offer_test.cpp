@@ -106,12 +106,12 @@ TEST_F(Offers, one_record_creates_the_whole_deal_and_the_seller_settles_it_at_on
   EXPECT_EQ(chain.available("vendor-b"), 5'880);
 }
 
-TEST_F(Offers, the_exchange_gets_the_task_to_settle_after_30_days) {
+TEST_F(Offers, the_exchange_gets_the_task_to_settle_after_10_days) {
   ASSERT_EQ(offer(), "E_OK");
   const ShortId id = bought();
   chain.deliver("provider", id, 1);
   chain.must(chain.accept_spec("buyer", id, 1));
-  chain.advance_ms(30 * kDayMs - 1'000);
+  chain.advance_ms(10 * kDayMs - 1'000);
   EXPECT_EQ(tasks_text(chain, contract_key(id)), "settle provider");
   const Task task = tasks_on(chain, contract_key(id)).at(0);
   EXPECT_EQ(task.due_ms, chain.time_ms() + 1'000);

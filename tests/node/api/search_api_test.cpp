@@ -114,8 +114,21 @@ TEST_F(ApiSearch, a_new_name_is_found_when_it_is_final) {
   body.mutable_update()->set_oid(chain.oid("buyer"));
   body.mutable_update()->mutable_profile()->set_name("Harbour Exchange");
   (void)record(ledger::testing::spec("buyer", testing::kOrg, body));
-  EXPECT_EQ(found("buyer"), Names{});
   EXPECT_EQ(found("harbour"), (Names{"Harbour Exchange"}));
+}
+
+TEST_F(ApiSearch, a_former_name_is_found_unless_it_is_withheld) {
+  for (const char* name : {"Harbour Data", "Summit Analytics"}) {
+    ledger::proto::Org body;
+    body.mutable_update()->set_oid(chain.oid("buyer"));
+    body.mutable_update()->mutable_profile()->set_name(name);
+    (void)record(ledger::testing::spec("buyer", testing::kOrg, body));
+  }
+  EXPECT_EQ(found("buyer"), (Names{"Summit Analytics"}));
+  EXPECT_EQ(rows("harbour").at(0).at("former_names"), json::parse(R"(["Harbour Data","buyer"])"));
+  withhold({"Harbour Data"});
+  EXPECT_EQ(found("harbour"), Names{});
+  EXPECT_EQ(rows("summit").at(0).at("former_names").at(0), json::value(kWithheldMark));
 }
 
 TEST_F(ApiSearch, a_title_is_found_with_its_owners_name_of_now) {

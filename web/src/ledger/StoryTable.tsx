@@ -7,6 +7,7 @@ import {
   type TitleStory,
 } from "circula/internal";
 import type { ComponentChildren } from "preact";
+import { CurrentName, currentNameText } from "../components/CurrentName.tsx";
 import { Facts } from "../components/Facts.tsx";
 import { Id } from "../components/Id.tsx";
 import { type Column, Table } from "../components/Table.tsx";
@@ -34,7 +35,7 @@ interface Props {
 /** A title's events, with the rows and labels of its extract. */
 export function StoryTable({ story, events, caption, file, addressOf, actions }: Props) {
   const say = words();
-  const rowsOf = ({ facts }: StoryEvent) => storyRows(story, facts, language());
+  const rowsOf = ({ facts, entry }: StoryEvent) => storyRows(story, facts, language(), entry);
   const labelOf = ({ kind }: StoryEvent) => storyLabel(language(), "events", kind);
   const shown = ({ text, quoted, code, party, share }: StoryPart) => {
     const href = addressOf?.(code ?? party?.id ?? "");
@@ -42,6 +43,7 @@ export function StoryTable({ story, events, caption, file, addressOf, actions }:
     if (!party) return quoted ? <UserText text={quoted} /> : text;
     return [
       <UserText text={party.name || party.id} most={80} {...(href && { href })} />,
+      <CurrentName of={party.now} />,
       share && ` ${share}`,
     ];
   };
@@ -75,7 +77,7 @@ const isDigest = (fact: StoryRow["fact"]) => fact === "document" || fact === "da
 function rowText({ label, parts }: StoryRow): string {
   const texts = parts.map(
     ({ text, quoted, code, party, share = "" }) =>
-      text ?? quoted ?? code ?? `${party?.name || party?.id} ${share}`.trim(),
+      text ?? quoted ?? code ?? `${party?.name || party?.id}${currentNameText(party?.now)} ${share}`.trim(),
   );
   return `${label}: ${texts.join(", ")}`;
 }

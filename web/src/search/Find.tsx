@@ -67,7 +67,14 @@ export function foundColumns(): Column<Found>[] {
   return [
     {
       title: say.name,
-      show: (found) => <UserText text={nameOf(found)} href={addressOf(found)} />,
+      show: (found) => [
+        <UserText text={nameOf(found)} href={addressOf(found)} />,
+        found.former_names?.map((name) => (
+          <div class="quiet">
+            {say.formerly} <UserText text={name} most={80} />
+          </div>
+        )),
+      ],
       csv: nameOf,
     },
     codeColumn(say.kind, "kind", (kind) => (kind === "block" ? say.block : subjectKindLabel(kind))),

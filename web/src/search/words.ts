@@ -9,6 +9,7 @@ export const words = inBothLanguages(
     nothingFileHelp:
       "Only certified data is searched, and the file must match byte for byte. To check a terms file, open its product page.",
     holder: "Applicant or seller",
+    formerly: "Formerly",
     more: "Load more",
   },
   {
@@ -18,6 +19,7 @@ export const words = inBothLanguages(
     nothingFile: "没有与之匹配的已登记数据或记录",
     nothingFileHelp: "仅查询已发证的数据，且文件须逐字节一致。如需核对条款文件，请打开对应的产品页面。",
     holder: "申请人或卖方",
+    formerly: "曾用名",
     more: "加载更多",
   },
 );

@@ -4,7 +4,7 @@ import { inBothLanguages } from "../language.ts";
 export const words = inBothLanguages(
   {
     covers:
-      "The proofs cover every amount, and show that no line is missing so far. Names, posting dates within the period and payout details are unverified.",
+      "The proofs cover every posted amount, and show that no line is missing so far. Names, posting dates within the period and payout details are unverified.",
     homeCovers:
       "The proof covers the income amounts. Posting dates, the balance and the to-do list are unverified.",
     unverified: {
@@ -68,7 +68,7 @@ export const words = inBothLanguages(
   },
   {
     covers:
-      "证明涵盖本页全部金额，并确认迄今的明细没有遗漏。名称、期间内的具体入账日期和出金详情由节点报告，未经验证。",
+      "证明涵盖全部已入账金额，并确认迄今的明细没有遗漏。名称、期间内的具体入账日期和出金详情由节点报告，未经验证。",
     homeCovers: "证明涵盖收入金额。入账日期、余额和待办由节点报告，未经验证。",
     unverified: {
       names: "名称未经验证",

@@ -1,6 +1,7 @@
 import type { TitleStory } from "circula/internal";
 import { isOrganisationCode } from "circula/internal";
 import { to } from "../address.ts";
+import { CurrentName } from "../components/CurrentName.tsx";
 import { UserText } from "../components/UserText.tsx";
 
 const pages: Readonly<Record<string, string>> = {
@@ -22,9 +23,13 @@ export function addressOf(id: string): string | undefined {
 /** An organisation or title, by the name that the story proves. */
 export function Party({ id = "", story }: { id: string | undefined; story: TitleStory }) {
   const name = story.names.get(id);
+  const now = story.nameChanges.get(id)?.at(-1)?.name;
   return (
-    <a href={addressOf(id) ?? ""} title={id}>
-      {name ? <UserText text={name} most={80} /> : id}
-    </a>
+    <>
+      <a href={addressOf(id) ?? ""} title={id}>
+        {name ? <UserText text={name} most={80} /> : id}
+      </a>
+      <CurrentName of={now === name ? undefined : now} />
+    </>
   );
 }

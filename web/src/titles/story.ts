@@ -85,7 +85,12 @@ class ProvenSource implements Source {
         fetchProof(`/v1/proofs/${subject}?${query}`, this.#signal),
       );
       if (!proven || !position?.block) throw new ApiProblem(invalidProof);
-      this.#last = { exists: proven.version !== "0", events: proven.events, block: position.block };
+      this.#last = {
+        exists: proven.version !== "0",
+        events: proven.events,
+        value: proven.fields,
+        block: position.block,
+      };
       return this.#last;
     } catch (fault) {
       // A node may withhold an organisation's name. Its code still identifies it.

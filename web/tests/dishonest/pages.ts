@@ -150,6 +150,7 @@ export function pageClients(browser: () => Browser): Client[] {
     servedPage(tab, "vendor-b", "#/title/$product", ["Frozen"]),
     servedPage(tab, "vendor-b", "#/income", ["570.00"]),
     servedPage(tab, "vendor-b", "#/income?tab=lines", ["570.00"]),
+    servedPage(tab, "buyer", "#/account/purchases", ["Purchase statement"]),
     verifierPage(tab, "O"),
     verifierPage(tab, "U", "O"),
   ];

@@ -113,7 +113,7 @@ function populate(market: Rehearsal, connector: Connector) {
       "bank",
       `funds-in @buyer --exchange @exchange-a --amount ${amount} --reference ${reference} --value-date ${today}`,
     );
-  function sell(): { contract: string; event: string } {
+  function acceptedSale(): string {
     const order = create("buyer", `order place ${listing} --purpose research --through ${due}`);
     submit("provider", `order accept ${order}`);
     const contract = create(
@@ -127,9 +127,13 @@ function populate(market: Rehearsal, connector: Connector) {
     );
     submit("provider", `delivery complete ${contract} --content ${data}`);
     submit("buyer", `acceptance accept ${contract} --score-ppm 980000`);
+    return contract;
+  }
+  function sell(): { contract: string; event: string } {
+    const contract = acceptedSale();
     return {
       contract,
-      event: create("exchange-a", `settle ${contract} --amount 1000.00 --invoice ${file(order)}`),
+      event: create("exchange-a", `settle ${contract} --amount 1000.00 --invoice ${file(contract)}`),
     };
   }
   const transfer = (to: string, price: string) =>
@@ -169,7 +173,7 @@ function populate(market: Rehearsal, connector: Connector) {
   writeFileSync(path("stops/north.csv"), "1");
   const [fileDeal, folderDeal] = [delivered(file("fares"), "Fares"), delivered("stops", "Routes")];
   // A member's first sign-in link adds a record, which must not come between two moments.
-  for (const member of ["regulator", "vendor-b"]) run(member, "page");
+  for (const member of ["regulator", "vendor-b", "buyer"]) run(member, "page");
 
   writeFileSync(path("bank.csv"), `Date,Amount,Reference\n${today},5000.00,T-1\n`);
   const stores = ["1", "homes"];
@@ -196,6 +200,7 @@ function populate(market: Rehearsal, connector: Connector) {
     });
     deposit("T-2", "900.00");
     sell();
+    acceptedSale();
     submit("provider exchange-a", `refund ${event} --amount 100.00`);
     const request = transfer("merchant", "8765.00").replace(" --signer @registrar", "");
     submit("registrar", `certify answer ${create("provider merchant", request)}`);

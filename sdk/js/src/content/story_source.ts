@@ -110,6 +110,8 @@ export interface SubjectHistory {
   readonly exists: boolean;
   /** From the first event to the cutoff. */
   readonly events: readonly SubjectEvent[];
+  /** The subject's value at the time of the proof. */
+  readonly value?: object | undefined;
   /** The block that the proof is for. */
   readonly block: { readonly logSize: number; readonly timeMs: number; readonly rules: number };
 }
@@ -141,6 +143,7 @@ export interface Events {
   readonly all: readonly Happened[];
   readonly first: Fields;
   readonly last: Fields;
+  readonly value: Fields;
 }
 
 /** Reads each subject once. The first history fixes the block, at which later ones are cut. */
@@ -156,7 +159,7 @@ export class StorySource {
   *history(subject: string): StorySteps<Events> {
     const known = this.#histories.get(subject);
     if (known) return known;
-    const { exists, events, block } = (yield subject) as SubjectHistory;
+    const { exists, events, value = {}, block } = (yield subject) as SubjectHistory;
     this.#block ??= block;
     if (block.logSize < this.block.logSize)
       throw new LedgerError("E_PROOF", `the proof of ${subject} is older than the first proof`);
@@ -170,7 +173,7 @@ export class StorySource {
         }),
       )
       .filter(({ entry }) => entry < this.block.logSize);
-    const found = { exists, all, first: all[0]?.fields ?? {}, last: all.at(-1)?.fields ?? {} };
+    const found = { exists, all, first: all[0]?.fields ?? {}, last: all.at(-1)?.fields ?? {}, value };
     this.#histories.set(subject, found);
     return found;
   }
@@ -208,6 +211,7 @@ const viewOf = ({ type, fields }: Content): Fields => (type && fields ? toView(t
 export function subjectHistory({ value, events, block }: BundleFacts): SubjectHistory {
   return {
     exists: value !== undefined,
+    value: value && viewOf(value.content),
     events: events.map(({ seq, entry, type, content }) => ({
       seq: String(seq),
       index: String(entry),

@@ -52,6 +52,8 @@ export interface TitleStory {
   sameData: string[];
   /** By organisation code or title id. */
   readonly names: Map<string, string>;
+  /** For each organisation: its names with the entries that gave them, and its current one after all entries. */
+  readonly nameChanges: Map<string, readonly { readonly entry: number; readonly name: string }[]>;
 }
 
 const effect = {
@@ -86,6 +88,7 @@ class StoryReader {
     others: [],
     sameData: [],
     names: new Map(),
+    nameChanges: new Map(),
   };
   readonly #enforcedPledges = new Set<string | undefined>();
 
@@ -345,7 +348,7 @@ class StoryReader {
   }
 
   *#addNames(): StorySteps<void> {
-    const { id, others, events, names } = this.#story;
+    const { id, others, events, names, nameChanges } = this.#story;
     const ids = [
       id,
       ...others.flatMap((other) => [other.id, other.applicant]),
@@ -353,11 +356,16 @@ class StoryReader {
     ];
     for (const one of new Set(ids)) {
       if (!one) continue;
-      const { all } = yield* this.#source.history(/^(as|pd)-/.test(one) ? titleKey(one) : `org/${one}`);
-      const named = all.map(
-        ({ fields }) => fields.profile?.name ?? fields.description?.title ?? fields.title,
-      );
-      names.set(one, named.findLast(Boolean) ?? "");
+      const isTitle = /^(as|pd)-/.test(one);
+      const { all, value } = yield* this.#source.history(isTitle ? titleKey(one) : `org/${one}`);
+      const given = all.flatMap(({ entry, fields }) => {
+        const name = fields.profile?.name ?? fields.description?.title ?? fields.title;
+        return name ? { entry, name } : [];
+      });
+      names.set(one, given.at(-1)?.name ?? "");
+      if (isTitle || given.length === 0) continue;
+      const name = value.profile?.name;
+      nameChanges.set(one, name ? [...given, { entry: Infinity, name }] : given);
     }
   }
 }

@@ -58,7 +58,7 @@ export type StoryPart = {
   readonly text?: string;
   readonly quoted?: string;
   readonly code?: string;
-  readonly party?: { readonly id: string; readonly name: string };
+  readonly party?: { readonly id: string; readonly name: string; readonly now?: string };
   readonly share?: string;
 };
 export type StoryRow = {
@@ -78,7 +78,13 @@ export function storyLabel(
   return labels[name] ?? otherwise;
 }
 
-const partyOf = ({ names }: TitleStory, id: string) => ({ id, name: visibleText(names.get(id) ?? "") });
+/** An organisation has its name at that entry, by default the story's last, and its current name if that differs. */
+function partyOf({ names, nameChanges }: TitleStory, id: string, at = Number.MAX_VALUE) {
+  const changes = nameChanges.get(id) ?? [];
+  const name = (changes.findLast(({ entry }) => entry <= at) ?? changes[0])?.name ?? names.get(id) ?? "";
+  const now = changes.at(-1)?.name ?? name;
+  return { id, name: visibleText(name), ...(now !== name && { now: visibleText(now) }) };
+}
 
 function partOf(
   story: TitleStory,
@@ -86,15 +92,16 @@ function partOf(
   fact: Fact,
   value: unknown,
   currency = "",
+  entry?: number,
 ): StoryPart {
   const text = String(value);
   const term = (name: string) => storyLabel(language, "terms", name, word(language, "terms", name));
   switch (factForms[fact]) {
     case "named":
-      return { party: partyOf(story, text) };
+      return { party: partyOf(story, text, entry) };
     case "holders": {
       const { oid = "", ppm = 0 } = value as Fields;
-      return { party: partyOf(story, oid), share: shareText(ppm) };
+      return { party: partyOf(story, oid, entry), share: shareText(ppm) };
     }
     case "rights":
       return { text: word(language, "rights", text) };
@@ -115,13 +122,18 @@ function partOf(
   }
 }
 
-export function storyRows(story: TitleStory, facts: Facts, language: DocumentLanguage): StoryRow[] {
+export function storyRows(
+  story: TitleStory,
+  facts: Facts,
+  language: DocumentLanguage,
+  entry?: number,
+): StoryRow[] {
   return (Object.keys(factForms) as Fact[]).flatMap((fact) => {
     const value = facts[fact];
     if (value === undefined) return [];
     const items = fact === "rights" ? [...String(value)] : [value].flat();
     const parts = items.map((item, at) => ({
-      ...partOf(story, language, fact, item, facts.currency),
+      ...partOf(story, language, fact, item, facts.currency, entry),
       more: at + 1 < items.length,
     }));
     return { fact, label: storyLabel(language, "facts", fact), parts };
@@ -143,7 +155,7 @@ export function storyValues(story: TitleStory, language: DocumentLanguage) {
     entry: String(entry),
     event: storyLabel(language, "events", kind),
     reference: id,
-    rows: storyRows(story, facts, language),
+    rows: storyRows(story, facts, language, entry),
   }));
   return {
     object: partyOf(story, story.id),

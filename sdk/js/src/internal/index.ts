@@ -9,7 +9,13 @@ export { tokenLifetimes } from "../connector/token.ts";
 export { hasEndedBy } from "../content/dated.ts";
 export { Names } from "../content/names.ts";
 export { isFreeze, type StoryEvent } from "../content/story_event.ts";
-export { type StoryEntry, type SubjectHistory, storyEntries, titleKey } from "../content/story_source.ts";
+export {
+  keyOf,
+  type StoryEntry,
+  type SubjectHistory,
+  storyEntries,
+  titleKey,
+} from "../content/story_source.ts";
 export { typedEvent } from "../content/title.ts";
 export { type OtherTitle, type TitleState, type TitleStory, titleStory } from "../content/title_story.ts";
 export { fromBase64, fromBase64Url, fromHex } from "../crypto/bytes.ts";
@@ -22,6 +28,7 @@ export { type StoryPart, type StoryRow, storyLabel, storyRows } from "../documen
 export { basicTerms } from "../generated/basic_terms.ts";
 export * from "../generated/features.ts";
 export { outcomes } from "../generated/outcomes.ts";
+export { purchaseWords } from "../generated/purchase_words.ts";
 export { standardTitles } from "../generated/standards.ts";
 export { taskTerms } from "../generated/task_terms.ts";
 export { textLimits } from "../generated/text_limits.ts";

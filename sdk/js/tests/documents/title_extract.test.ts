@@ -10,7 +10,7 @@ const vector = (name: string) =>
 const policy = vector("policy.txt");
 const proofsOf = (name: string) => readDocument(vector(`${name}.v5.html`))?.proofs ?? [];
 
-test.each(["whole.en", "whole.zh", "stranger.en", "frozen.en", "dated.en"])(
+test.each(["whole.en", "whole.zh", "stranger.en", "frozen.en", "dated.en", "renamed.en"])(
   "the extract %s is rendered as the command line does",
   (name) => {
     const page = vector(`${name}.v5.html`);

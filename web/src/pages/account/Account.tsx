@@ -2,6 +2,7 @@ import { type PageProps, to } from "../../address.ts";
 import { figure } from "../../amount.ts";
 import { Answer } from "../../components/Answer.tsx";
 import { Figure, Figures } from "../../components/Figure.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { sumOf } from "../../ledger/income/lines.ts";
@@ -17,8 +18,12 @@ import { day } from "../../time.ts";
 import { type AccountId, accountKinds, readStatement, type Statement } from "./load.ts";
 import { Movements } from "./Movements.tsx";
 
+const PurchaseStatement = lazy(() => import("./PurchaseStatement.tsx"));
+
 /** "#/account/avail/OID/EXCHANGE/CNY/2023-05": an account statement, by default for this month. */
-export default function Account({ path: [name, oid, exchange, currency, period] }: PageProps) {
+export default function Account(props: PageProps) {
+  const [name, oid, exchange, currency, period] = props.path;
+  if (name === "purchases") return <PurchaseStatement {...props} />;
   const kind = accountKinds.find((each) => each === name);
   if (!kind || !oid || !exchange || !currency || (period && !isPeriod(period)))
     return <Problem problem={{ code: "E_NOT_FOUND", title: "", status: 404 }} isWholePage />;

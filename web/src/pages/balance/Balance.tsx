@@ -97,6 +97,7 @@ function Balance({ oid }: { oid: string }) {
         {say.waive}
       </Button>
     ),
+    funds.length > 0 && <Button href={to("account", "purchases")}>{say.purchaseStatement}</Button>,
     <Button icon={ArrowDownToLine} href={to("balance", { add: "1" })}>
       {say.addFunds}
     </Button>,

@@ -5,6 +5,7 @@ import { Button } from "../../components/Button.tsx";
 import { EmptyState } from "../../components/EmptyState.tsx";
 import { Figure } from "../../components/Figure.tsx";
 import { Columns } from "../../components/Layout.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
@@ -26,6 +27,8 @@ import { NoIncome } from "./NoIncome.tsx";
 import { ShareChanges } from "./ShareChanges.tsx";
 import { distinct, facets, select, selectionIn } from "./selection.ts";
 import { Unverified } from "./Unverified.tsx";
+
+const Unsettled = lazy(() => import("./Unsettled.tsx"), { isQuiet: true });
 
 /** "#/income/2026-05": a payee's income in a month, quarter or year. */
 export default membersOnly((props) => {
@@ -66,6 +69,7 @@ function Income({ of, who, path, query }: MemberPageProps & { of: Statement }) {
       />
       <ShareChanges oid={of.oid} period={period} />
       {!proven && <EmptyState title={say.hidden}>{say.invalidProof}</EmptyState>}
+      {proven?.version === "0" && <Unsettled of={of} />}
       {proven?.version === "0" && <NoIncome of={of} who={who} />}
       {proven?.income && (
         <>
@@ -81,6 +85,7 @@ function Income({ of, who, path, query }: MemberPageProps & { of: Statement }) {
             titles={say.tabs}
             href={(tab) => address(period, { tab })}
           />
+          {tab === "overview" && <Unsettled of={of} />}
           {tab === "overview" && <Overview of={of} />}
           {tab === "months" && <ByMonth of={of} />}
           {tab === "buyers" && <Ranking of={of} by="buyer" />}

@@ -48,6 +48,9 @@ export const words = inBothLanguages(
     periodMonths: "Length of a period",
     snapshotMonths: "Price of the snapshot",
 
+    settlementNoteFile: (number: string) => `settlement-note-${number}.txt`,
+    settlementNote: (number: string, contract: string, amount: string) =>
+      `Settlement note ${number}\n\nThe exchange settled ${amount} under contract ${contract} without the seller's invoice.\nThis note is not an invoice. Ask the seller for one.\n`,
     hints: {
       orderedTerm: "The default covers the months ordered, counted from today.",
       subscribedTerm: "The default is 30 days after the last period is due, or one year without periods.",
@@ -57,6 +60,8 @@ export const words = inBothLanguages(
       forum: "The organisation that the parties agree to turn to in a dispute.",
       acts: "Process: analyse the data. Derive: make new data or products from them. Operate: offer them to others.",
       runningCounts: (calls: string) => `The month's total. The seller last reported ${calls}.`,
+      lateInvoice:
+        "The seller's invoice is late, so a settlement note stands in for it. If you have the invoice, attach it instead.",
       invoice: "Attach the seller's invoice to the buyer for this amount.",
     },
     delivery: {
@@ -224,6 +229,9 @@ export const words = inBothLanguages(
     periodMonths: "每期时长",
     snapshotMonths: "快照折合月数",
 
+    settlementNoteFile: (number) => `结算说明-${number}.txt`,
+    settlementNote: (number, contract, amount) =>
+      `结算说明 ${number}\n\n交易机构在未取得卖方发票的情况下，结算了合同 ${contract} 项下的 ${amount}。\n本说明不是发票。请向卖方索取发票。\n`,
     hints: {
       orderedTerm: "默认按订购月数自今日起算。",
       subscribedTerm: "默认为最后一期交付期限后 30 天；没有更新期的，默认一年。",
@@ -233,6 +241,7 @@ export const words = inBothLanguages(
       forum: "双方约定在发生争议时提请裁决的机构。",
       acts: "加工指分析处理数据；衍生指据此形成新数据或产品；经营指向他人提供。",
       runningCounts: (calls) => `请填写当月累计值，可用千位分隔符或“万”。卖方最近上报 ${calls} 次。`,
+      lateInvoice: "卖方逾期未提供发票，现以结算说明代替。如已取得发票，请改选发票。",
       invoice: "请选择卖方就本笔金额向买方开具的发票。",
     },
     delivery: {

@@ -4,6 +4,7 @@ import type { Input } from "../../../forms/model.ts";
 import { prefill } from "../../../forms/prefill.ts";
 import { type FormSpec, formSpec } from "../../../forms/spec.ts";
 import type { BatchEntry } from "../../../forms/use_batch.tsx";
+import { orderNumber } from "../../../ledger/deal/order_number.ts";
 import { type Item, stateOf } from "../../../tasks/form/items.ts";
 import type { TaskResponse } from "../../../tasks/form/response.ts";
 import { responsesTo } from "../../../tasks/form/responses.ts";
@@ -16,11 +17,15 @@ export interface Entry extends BatchEntry {
   readonly response: TaskResponse;
 }
 
+const lacksInvoice = (item: Item, by: string) =>
+  item.next.action === "settle" && item.next.late && stateOf(item, "contract")?.seller !== by;
+
 function specOf(
   { kind, fixed, shared = [], each = [], more = [], assistants }: TaskResponse,
   by: string,
-  { currency, amountMinor, ordered, usage }: Item,
+  item: Item,
 ): FormSpec {
+  const { currency, amountMinor, ordered, usage } = item;
   const required = [...shared, ...each];
   const say = words().hints;
   const hints = {
@@ -35,7 +40,7 @@ function specOf(
     "sign.licence.acts": say.acts,
     "sign.forum": say.forum,
     "count.units": say.runningCounts(count(usage?.seller_count?.units ?? 0)),
-    invoice: say.invoice,
+    invoice: lacksInvoice(item, by) ? say.lateInvoice : say.invoice,
   };
   const only = [...required, ...more];
   const spec = formSpec(kind, {
@@ -64,15 +69,31 @@ const withoutAmounts = (input: Input): Input => ({
 const possibleResponses = (item: Item) =>
   responsesTo(item).filter(({ name }) => !isDeal(item) || !item.next.blocked || name === "rejectOrder");
 
+/** Stands in for the seller's late invoice, so that the other payees need not wait for it. */
+function settlementNote(item: Item, { fixed }: TaskResponse): File {
+  const say = words();
+  const number = `${orderNumber(item)}-${item.next.milestone}`;
+  const { amount_minor: amount } = fixed;
+  return new File(
+    [say.settlementNote(number, item.id, `${amount} ${item.currency}`)],
+    say.settlementNoteFile(number),
+  );
+}
+
 export function loadEntries(items: readonly Item[], by: string): Promise<Entry[]> {
   const entry = async (item: Item, response: TaskResponse): Promise<Entry> => {
     const spec = specOf(response, by, item);
     const stored = await prefill(spec, response.fixed);
     const forum = response.kind === "contract sign" && (await soleArbitrator());
-    const initial = { ...stored, ...(forum && { "sign.forum": forum }), ...response.initial };
     const payout = stateOf(item, "payout");
     const account = payout && `${payout.exchange}/${payout.currency}`;
     const contract = stateOf(item, "contract");
+    const initial = {
+      ...stored,
+      ...(forum && { "sign.forum": forum }),
+      ...(lacksInvoice(item, by) && { invoice: settlementNote(item, response) }),
+      ...response.initial,
+    };
     const sides = contract && `${contract.seller} ${contract.buyer}`;
     return { key: itemKey(item), item, response, spec, initial, account, sides };
   };
