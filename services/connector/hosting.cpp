@@ -301,7 +301,9 @@ Result<boost::json::object> Hosting::publish(const Call& call) {
     return error(Code::E_TIME,
                  UserMessage("the statement's iat must be within 5 minutes of {}; sign it again",
                              ledger::format_time(now_s)));
-  CIRCULA_TRY(uploads_of(seller).publish(text, text_at(body, "sums")));
+  const auto* sums = body.if_contains("sums");  // too large to copy
+  CIRCULA_TRY(uploads_of(seller).publish(
+      text, sums != nullptr && sums->is_string() ? sums->get_string().subview() : ""));
   {
     const node::Lock lock(mutex_);  // the revision may have named another publisher
     for (auto& [claimant, admission] : admissions_) {

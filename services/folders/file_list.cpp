@@ -50,6 +50,10 @@ Result<std::string> folded_path(const std::string& path) {
   return folded;
 }
 
+std::string sums_line(const Entry& file) {
+  return crypto::to_hex(file.sha256.view()) + "  " + file.path + "\n";
+}
+
 struct FoldedPath {
   std::string folded;
   std::string_view path;
@@ -68,19 +72,22 @@ bool collide(const FoldedPath& one, const FoldedPath& other) {
 
 }  // namespace
 
+Result<void> check_file_count(std::uint64_t files) {
+  if (files != 0 && files <= kFilesMax) return {};
+  return error(
+      Code::E_LIMIT,
+      UserMessage("a folder must have 1 to {} files; combine small files, or publish several products",
+                  kFilesMax));
+}
+
 Result<void> check_paths(const FileList& files) {
-  if (files.empty() || files.size() > kFilesMax)
-    return error(
-        Code::E_LIMIT,
-        UserMessage("a folder must have 1 to {} files; combine small files, or publish several products",
-                    kFilesMax));
+  CIRCULA_TRY(check_file_count(files.size()));
+  if (sums_bytes(files) > kSumsBytesMax)
+    return error(Code::E_LIMIT, UserMessage("the list of files would exceed {} MiB; shorten the paths",
+                                            kSumsBytesMax >> 20));
   std::vector<FoldedPath> paths;
   paths.reserve(files.size());
-  std::size_t sums_bytes = 0;
   for (const Entry& file : files) {
-    if ((sums_bytes += kHexDigits + file.path.size() + 3) > kSumsBytesMax)
-      return error(Code::E_LIMIT, UserMessage("the list of files would exceed {} MiB; shorten the paths",
-                                              kSumsBytesMax >> 20));
     CIRCULA_TRY(auto folded, folded_path(file.path));
     paths.push_back({std::move(folded), file.path});
   }
@@ -123,8 +130,21 @@ std::vector<std::string> hidden_paths(const FileList& files) {
 
 std::string format_sums(const FileList& files) {
   std::string text;
-  for (const Entry& file : files) text += crypto::to_hex(file.sha256.view()) + "  " + file.path + "\n";
+  text.reserve(sums_bytes(files));
+  for (const Entry& file : files) text += sums_line(file);
   return text;
+}
+
+crypto::Digest sums_digest(const FileList& files) {
+  crypto::Sha256 hash;
+  for (const Entry& file : files) hash.update(sums_line(file));
+  return hash.finish();
+}
+
+std::size_t sums_bytes(const FileList& files) {
+  std::size_t bytes = 0;
+  for (const Entry& file : files) bytes += kHexDigits + file.path.size() + 3;
+  return bytes;
 }
 
 Result<FileList> parse_sums(std::string_view text) {

@@ -23,6 +23,7 @@ struct Entry {
 };
 using FileList = std::vector<Entry>;  // ascending by path
 
+[[nodiscard]] Result<void> check_file_count(std::uint64_t files);  // E_LIMIT
 // E_FORMAT or E_LIMIT unless Linux, macOS and Windows can all store these files inside one directory.
 [[nodiscard]] Result<void> check_paths(const FileList& files);
 // For a new revision. It also refuses the devices of Windows that release 0.5.0 has published.
@@ -36,6 +37,9 @@ using FileList = std::vector<Entry>;  // ascending by path
 [[nodiscard]] std::vector<std::string> hidden_paths(const FileList& files);
 
 [[nodiscard]] std::string format_sums(const FileList& files);
+// The SHA-256 and the size of that text, without building it.
+[[nodiscard]] crypto::Digest sums_digest(const FileList& files);
+[[nodiscard]] std::size_t sums_bytes(const FileList& files);
 // Accepts only what format_sums() writes for files that pass check_paths().
 [[nodiscard]] Result<FileList> parse_sums(std::string_view text);
 

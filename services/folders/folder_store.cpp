@@ -145,7 +145,7 @@ Result<FileList> FolderStore::files(const Statement& statement) const {
   const std::string path = index_path(statement.folder, statement.n);
   const auto text = read_text(path);
   FileList files = parse_list(text ? std::string_view(*text) : "");
-  if (crypto::sha256(format_sums(files)) != statement.sums || total_bytes(files) != statement.size_bytes)
+  if (sums_digest(files) != statement.sums || total_bytes(files) != statement.size_bytes)
     return damaged_revision(path);
   return files;
 }

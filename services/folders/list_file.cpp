@@ -28,7 +28,9 @@ std::optional<Entry> entry_in(std::string_view line) {
 }  // namespace
 
 std::string format_list(const FileList& files) {
+  constexpr std::size_t kUsualNumbersBytes = 24;
   std::string text;
+  text.reserve(sums_bytes(files) + files.size() * kUsualNumbersBytes);
   for (const Entry& file : files)
     text += fmt::format("{} {} {} {}\n", crypto::to_hex(file.sha256.view()), file.size_bytes, file.modified_s,
                         file.path);

@@ -30,7 +30,7 @@ Result<std::optional<Statement>> Revising::draft(const Statement* previous, bool
   const std::vector<std::string> hidden = hidden_paths(source.files);
   Statement next{.chain_id = chain_id,
                  .folder = folder,
-                 .sums = crypto::sha256(format_sums(source.files)),
+                 .sums = sums_digest(source.files),
                  .files = source.files.size(),
                  .size_bytes = total_bytes(source.files),
                  .labels = labels,

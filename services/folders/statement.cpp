@@ -84,7 +84,8 @@ Result<Statement> parse_statement(std::string_view text) {
     CIRCULA_TRY(statement.previous, hex_claim<crypto::Digest>(claims, "previous"));
   }
   CIRCULA_TRY(statement.sums, hex_claim<crypto::Digest>(claims, "sums"));
-  CIRCULA_TRY(statement.files, number_claim(claims, "files", 1, kFilesMax));
+  CIRCULA_TRY(statement.files, number_claim(claims, "files", 1, UINT32_MAX));
+  CIRCULA_TRY(check_file_count(statement.files));
   CIRCULA_TRY(statement.size_bytes, number_claim(claims, "bytes", 0, kExactInJavaScript));
   if (claims.contains("hidden")) {
     CIRCULA_TRY(statement.hidden, number_claim(claims, "hidden", 0, statement.files));
@@ -95,7 +96,8 @@ Result<Statement> parse_statement(std::string_view text) {
 
 Result<FileList> files_of(const Statement& statement, std::string_view sums) {
   auto files = crypto::sha256(sums) == statement.sums ? parse_sums(sums) : FileList();
-  if (!files) return ledger::proof_error(files.error().detail);
+  if (!files)
+    return files.error().code == Code::E_LIMIT ? files.error() : ledger::proof_error(files.error().detail);
   if (files->size() == statement.files) return files;
   return ledger::proof_error(
       UserMessage("the list of files does not match the statement of revision {}", statement.n));
