@@ -434,7 +434,8 @@ void BlockRun::record(const Envelope& envelope, std::size_t position, std::uint3
   append(entry, row);
 }
 
-DryRun BlockRun::dry_record(const SignedRecord& record, const LogIndex* explaining) {
+DryRun BlockRun::dry_record(const SignedRecord& record, const LogIndex* explaining,
+                            const MonthlyContracts& monthly) {
   Execution execution = begin(&record, time_ms_, true);
   Result<void> done = check_first(record);
   DryRun result{};
@@ -450,7 +451,7 @@ DryRun BlockRun::dry_record(const SignedRecord& record, const LogIndex* explaini
   if (!done) return result;
   result.effects = execution.effects();
   if (explaining != nullptr) {
-    commit_explained(state_, *explaining, execution, result);
+    commit_explained(state_, *explaining, monthly, execution, result);
   } else {
     execution.commit();
   }

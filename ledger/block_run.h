@@ -28,7 +28,8 @@ class BlockRun {
   void seal(const BlockEntry& entry);
 
   // As record(), but shows what happened instead of keeping it in the log. With an index, it also explains the result.
-  [[nodiscard]] DryRun dry_record(const SignedRecord& record, const LogIndex* explaining);
+  [[nodiscard]] DryRun dry_record(const SignedRecord& record, const LogIndex* explaining,
+                                  const MonthlyContracts& monthly = {});
 
   // E_CONFLICT if the draft is outdated, and `reader` must sign it. Keeps nothing.
   [[nodiscard]] Result<void> check_draft_current(const SignedRecord& draft, const std::string& reader);

@@ -1,6 +1,7 @@
 #include "ledger/entitlements.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -17,6 +18,7 @@
 #include "ledger/trade/licence.h"
 #include "ledger/trade/monthly.h"
 #include "ledger/trade/paid_months.h"
+#include "ledger/trade/renewal.h"
 
 namespace circula::ledger {
 namespace {
@@ -92,8 +94,8 @@ Result<Permission> permit_paid_months(Execution& execution, const LiveContract& 
 }
 
 Result<Permission> permit_fixed_price_calls(Execution& execution, const LiveContract& contract,
-                                            Seconds end_s) {
-  if (const auto paid_until_s = paid_until(execution, contract))
+                                            Seconds from_s, Seconds end_s) {
+  if (const auto paid_until_s = paid_until(execution, contract, from_s))
     return permit_paid_months(execution, contract, *paid_until_s, end_s);
   for (std::uint32_t n = 1; const proto::MilestoneState& milestone : contract.state.milestones()) {
     if (milestone.status() == proto::CONTRACT_STATUS_TERMINATED)
@@ -132,23 +134,59 @@ Result<Permission> permit_metered_calls(Execution& execution, const LiveContract
                     usage->seller_count().units()};
 }
 
-Result<Entitlement> contract_entitlement(Execution& execution, const ShortId& id) {
+Result<Permission> permit_contract(Execution& execution, const Entitlement& entitlement, const ShortId& id,
+                                   proto::DeliveryMode mode, const PaidSubscription* subscription) {
+  CIRCULA_TRY(const auto contract, live_contract(execution, std::string(id.text()), {}));
+  const auto licence = execution.must_read<proto::LicenceState>(licence_key(id));
+  const bool is_api = mode == proto::DELIVERY_MODE_API, metered = is_metered(contract.state.milestones(0));
+  if (metered && !is_api) return error(Code::E_SCOPE_EXCEEDS, "a metered contract delivers no files");
+  CIRCULA_TRY(check_enforceable(execution, entitlement, licence.terms(), contract.state.exchange()));
+  CIRCULA_TRY(check_delivery(execution, id, mode, {}));
+  CIRCULA_TRY(check_data_not_frozen(execution, short_id(licence.product()), licence.product_version()));
+  const Seconds end_s = licence.terms().to_s();
+  if (metered) return permit_metered_calls(execution, contract, end_s);
+  const bool is_renewal = subscription != nullptr && subscription->terms.front().contract.id != id;
+  if (is_api)
+    return permit_fixed_price_calls(execution, contract, is_renewal ? subscription->term_of(id).from_s : 0,
+                                    end_s);
+  CIRCULA_TRY(auto permission, with_delivered_milestones(execution, contract, end_s));
+  if (is_renewal) permission.updates_end_s = subscription->term_of(id).until_s;
+  return permission;
+}
+
+// The newest renewal that permits access extends the contract, so that its tokens keep working.
+Result<Permission> permit_with_renewals(Execution& execution, const Entitlement& entitlement,
+                                        const ShortId& id, proto::DeliveryMode mode,
+                                        const PaidSubscription* subscription) {
+  auto own = permit_contract(execution, entitlement, id, mode, subscription);
+  if (subscription == nullptr) return own;
+  const auto has_lapsed = [&] { return !own && own.error().code == Code::E_LICENCE_INACTIVE; };
+  if (has_lapsed() && !subscription->lookup)
+    return error(Code::E_UNAVAILABLE, subscription->lookup.error().detail);
+  std::optional<Error> newest_refusal;
+  for (const PaidTerm& term : std::views::reverse(subscription->terms)) {
+    if (term.contract.id == id) break;
+    auto renewed = permit_contract(execution, entitlement, term.contract.id, mode, subscription);
+    if (renewed) {
+      renewed->renewal = {
+          term.contract.id, term.version,
+          std::exchange(renewed->milestones, own ? own->milestones : std::vector<std::uint32_t>())};
+      return renewed;
+    }
+    if (!newest_refusal && term.until_s > term.from_s) newest_refusal = renewed.error();
+  }
+  return has_lapsed() && newest_refusal ? *newest_refusal : own;
+}
+
+Result<Entitlement> contract_entitlement(Execution& execution, const ShortId& id,
+                                         const PaidSubscription* subscription) {
   CIRCULA_TRY(const auto contract, live_contract(execution, std::string(id.text()), {}));
   const auto licence = execution.must_read<proto::LicenceState>(licence_key(id));
   Entitlement entitlement{contract.state.seller(), contract.state.buyer(),
                           must(read_registered(execution, short_id(licence.product()))).text(),
                           licence.product_version()};
-  const bool metered = is_metered(contract.state.milestones(0));
-  permit_by_mode(entitlement, licence.terms().modes(), [&](proto::DeliveryMode mode) -> Result<Permission> {
-    const bool is_api = mode == proto::DELIVERY_MODE_API;
-    if (metered && !is_api) return error(Code::E_SCOPE_EXCEEDS, "a metered contract delivers no files");
-    CIRCULA_TRY(check_enforceable(execution, entitlement, licence.terms(), contract.state.exchange()));
-    CIRCULA_TRY(check_delivery(execution, id, mode, {}));
-    CIRCULA_TRY(check_data_not_frozen(execution, short_id(licence.product()), licence.product_version()));
-    const auto permit = !is_api   ? with_delivered_milestones
-                        : metered ? permit_metered_calls
-                                  : permit_fixed_price_calls;
-    return permit(execution, contract, licence.terms().to_s());
+  permit_by_mode(entitlement, licence.terms().modes(), [&](proto::DeliveryMode mode) {
+    return permit_with_renewals(execution, entitlement, id, mode, subscription);
   });
   return entitlement;
 }
@@ -196,10 +234,12 @@ Result<Entitlement> share_entitlement(Execution& execution, const ShortId& id) {
   return entitlement;
 }
 
-Result<Entitlement> subject_entitlement(Execution& execution, const SubjectKey& key) {
+Result<Entitlement> subject_entitlement(Execution& execution, SubscriptionFinder& subscriptions,
+                                        const SubjectKey& key) {
   const auto id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1));
   if (!id || !execution.exists(key)) return error(Code::E_NOT_FOUND, UserMessage("{} does not exist", key));
-  if (kind_of(key) == SubjectKind::kContract) return contract_entitlement(execution, *id);
+  if (kind_of(key) == SubjectKind::kContract)
+    return contract_entitlement(execution, *id, subscriptions.of(*id));
   return kind_of(key) == SubjectKind::kGrant ? grant_entitlement(execution, *id)
                                              : share_entitlement(execution, *id);
 }
@@ -214,8 +254,8 @@ Result<KeyEntitlement> key_entitlement(Execution& execution, const PublicKey& ke
 }  // namespace
 
 Result<Entitlements> find_entitlements(const Genesis& genesis, SubjectReader read, std::uint64_t time_ms,
-                                       std::span<const SubjectKey> subjects,
-                                       std::span<const PublicKey> keys) try {
+                                       std::span<const SubjectKey> subjects, std::span<const PublicKey> keys,
+                                       const MonthlyContracts& monthly) try {
   BlockState state(std::move(read));
   CIRCULA_TRY(const auto chain, read_current_context(state, genesis, rule_book(), time_ms));
   const auto ask = [&](auto& answers, const auto& decide, const auto& question) {
@@ -224,7 +264,11 @@ Result<Entitlements> find_entitlements(const Genesis& genesis, SubjectReader rea
       answers.push_back(rule_fault_error());
   };
   Entitlements found;
-  for (const SubjectKey& key : subjects) ask(found.subjects, subject_entitlement, key);
+  SubscriptionFinder subscriptions(state, monthly);
+  const auto of_subject = [&](Execution& execution, const SubjectKey& key) {
+    return subject_entitlement(execution, subscriptions, key);
+  };
+  for (const SubjectKey& key : subjects) ask(found.subjects, of_subject, key);
   for (const PublicKey& key : keys) ask(found.keys, key_entitlement, key);
   return found;
 } catch (const StorageFault& fault) {

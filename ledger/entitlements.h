@@ -12,6 +12,7 @@
 #include "ledger/format/genesis.h"
 #include "ledger/trade/contract.pb.h"
 #include "ledger/trade/milestone.h"
+#include "ledger/trade/monthly_contracts.h"
 #include "ledger/values/calendar.h"
 
 namespace circula::ledger {
@@ -24,6 +25,15 @@ struct Permission {
   std::vector<std::uint32_t> milestones = {};   // that confer it; empty without a contract
   std::optional<std::uint64_t> units_max = {};  // of a metered month: what its budget covers
   std::uint64_t units = 0;                      // the seller's running total
+
+  // A later contract of the same subscription. It then sets the end, and `milestones` can be empty.
+  struct Renewal {
+    ShortId contract{};
+    std::uint64_t version = 0;
+    std::vector<std::uint32_t> milestones;
+  };
+  std::optional<Renewal> renewal = {};
+  Seconds updates_end_s = 0;  // of a renewed folder, whose last weeks have no milestone
 };
 
 struct Entitlement {
@@ -50,6 +60,7 @@ struct Entitlements {
 [[nodiscard]] Result<Entitlements> find_entitlements(const Genesis& genesis, SubjectReader read,
                                                      std::uint64_t time_ms,
                                                      std::span<const SubjectKey> subjects,
-                                                     std::span<const PublicKey> keys);
+                                                     std::span<const PublicKey> keys,
+                                                     const MonthlyContracts& monthly = {});
 
 }  // namespace circula::ledger

@@ -6,6 +6,7 @@
 #include "ledger/consequences/record_changes.h"
 #include "ledger/hazards/hazards.h"
 #include "ledger/tasks.h"
+#include "ledger/trade/renewal.h"
 
 namespace circula::ledger {
 namespace {
@@ -103,10 +104,12 @@ void add_next_steps(RecordChanges& changes, const TasksBySubject& before, const 
 
 }  // namespace
 
-void commit_explained(BlockState& state, const LogIndex& index, Execution& execution, DryRun& run) {
+void commit_explained(BlockState& state, const LogIndex& index, const MonthlyContracts& monthly,
+                      Execution& execution, DryRun& run) {
   const ChainContext& chain = execution.chain();
   Execution now(state, chain, {.time_ms = execution.time_ms()});
-  RecordChanges changes{now, execution.new_id(), {}};
+  SubscriptionFinder subscriptions(state, monthly);
+  RecordChanges changes{now, subscriptions, execution.new_id(), {}};
   for (const Signer& signer : execution.signers()) changes.signers.insert(signer.oid);
   for (const Requirement& required : execution.requirements()) changes.signers.insert(required.oid);
   for (const AppliedEffect& effect : execution.effects()) {
@@ -118,7 +121,7 @@ void commit_explained(BlockState& state, const LogIndex& index, Execution& execu
   execution.commit();
   const TasksBySubject after = tasks_now(state, chain, watched);
 
-  for (const auto find : {find_counts, find_money, find_replaced_values, find_irreversible,
+  for (const auto find : {find_counts, find_money, find_replaced_values, find_irreversible, find_paid_terms,
                           find_remaining_freezes, find_unfrozen_titles})
     (void)contain("consequences", [&] { find(changes); });
   add_deadline(changes, before, after);

@@ -393,8 +393,8 @@ Result<void> Ledger::write_aside() {
 }
 
 Result<std::vector<DryRun>> Ledger::dry_run(std::span<const SignedRecord> records, std::uint64_t time_ms,
-                                            const std::function<bool(const DryRun&)>& goes_on,
-                                            bool explains) const try {
+                                            const std::function<bool(const DryRun&)>& goes_on, bool explains,
+                                            const MonthlyContracts& monthly) const try {
   std::shared_lock lock(publish_mutex_);
   const Position from = position();
   BlockState block_state(reader_since(overwritten_.from_now()), state_.get());
@@ -405,7 +405,7 @@ Result<std::vector<DryRun>> Ledger::dry_run(std::span<const SignedRecord> record
   BlockRun run(block_state, chain, from.log, from.height + 1, chain.time_ms);
   std::vector<DryRun> results;
   for (const SignedRecord& record : records) {
-    results.push_back(run.dry_record(record, explains ? &index_ : nullptr));
+    results.push_back(run.dry_record(record, explains ? &index_ : nullptr, monthly));
     if (goes_on && !goes_on(results.back())) break;
   }
   if (explains) drop_taken_steps(block_state, chain, results);

@@ -38,6 +38,7 @@
 #include "ledger/state/overwritten.h"
 #include "ledger/state/state.h"
 #include "ledger/state/subject_page.h"
+#include "ledger/trade/monthly_contracts.h"
 
 namespace circula::ledger {
 
@@ -162,10 +163,12 @@ class Ledger {
   [[nodiscard]] Result<std::vector<DryRun>> dry_run(std::span<const SignedRecord> records,
                                                     std::uint64_t time_ms,
                                                     const std::function<bool(const DryRun&)>& goes_on = {},
-                                                    bool explains = false) const;
+                                                    bool explains = false,
+                                                    const MonthlyContracts& monthly = {}) const;
   // A dry run that also derives the consequences of each record.
-  [[nodiscard]] Result<std::vector<DryRun>> explain(const Envelope& envelope, std::uint64_t time_ms) const {
-    return dry_run(envelope.records(), time_ms, {}, true);
+  [[nodiscard]] Result<std::vector<DryRun>> explain(const Envelope& envelope, std::uint64_t time_ms,
+                                                    const MonthlyContracts& monthly = {}) const {
+    return dry_run(envelope.records(), time_ms, {}, true, monthly);
   }
   // Reads the present state, also after later blocks. It keeps what they overwrite in memory, so drop it soon.
   [[nodiscard]] SubjectReader reader() const;

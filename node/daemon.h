@@ -107,8 +107,9 @@ class Daemon final : public Backend {
                       std::function<void(ledger::Result<void>)> done) override;
   void status_of(const Digest& id, std::function<void(EnvelopeStatus)> done) override;
   [[nodiscard]] ledger::Result<EnvelopeStatus> executed_status(const Digest& id) const;
-  [[nodiscard]] ledger::Result<std::vector<ledger::DryRun>> dry_run(const ledger::Envelope& envelope,
-                                                                    bool explains) const override;
+  [[nodiscard]] ledger::Result<std::vector<ledger::DryRun>> dry_run(
+      const ledger::Envelope& envelope, bool explains,
+      const ledger::MonthlyContracts& monthly) const override;
   [[nodiscard]] Budgets& budgets() override { return budgets_; }
   [[nodiscard]] ledger::Result<std::optional<ledger::Subject>> subject(
       const ledger::SubjectKey& key) const override;

@@ -228,10 +228,10 @@ std::uint64_t Daemon::present_ms(const ledger::Envelope& envelope) const {
   return std::max(ledger_->time_ms(), scripted ? envelope.latest_created_at_ms() : wall_ms());
 }
 
-ledger::Result<std::vector<ledger::DryRun>> Daemon::dry_run(const ledger::Envelope& envelope,
-                                                            bool explains) const {
+ledger::Result<std::vector<ledger::DryRun>> Daemon::dry_run(const ledger::Envelope& envelope, bool explains,
+                                                            const ledger::MonthlyContracts& monthly) const {
   const std::uint64_t time_ms = present_ms(envelope);
-  return explains ? ledger_->explain(envelope, time_ms) : ledger_->dry_run(envelope, time_ms);
+  return explains ? ledger_->explain(envelope, time_ms, monthly) : ledger_->dry_run(envelope, time_ms);
 }
 
 ledger::Result<std::optional<ledger::Subject>> Daemon::subject(const ledger::SubjectKey& key) const {

@@ -76,7 +76,8 @@ Result<void> complete_standing_offer(Making& making) {
   CIRCULA_TRY(ledger::message_from_json(terms, chosen));
   std::uint64_t days = std::max<std::uint64_t>(contract_default("/licence_days"),
                                                ledger::shortest_licence_days(chosen, offered.has_tariff()));
-  if (offered.is_monthly() && std::ranges::count(chosen.modes(), proto::DELIVERY_MODE_API) != 0)
+  // The licence must also cover the months of an early renewal.
+  if (offered.is_monthly())
     days = std::max<std::uint64_t>(ledger::kPaidMonthsLicenceDays,
                                    (chosen.quantity_max() + std::uint64_t{1}) * ledger::kMonthDaysMax);
   terms.emplace("licence_days", days);

@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 #include <algorithm>
 
+#include "cli/display/subscription_text.h"
 #include "cli/records/contract_defaults.h"
 #include "cli/records/deal_amount.h"
 #include "cli/records/offer_kinds.h"
@@ -25,6 +26,7 @@
 #include "ledger/assets/product.pb.h"
 #include "ledger/market/order.pb.h"
 #include "ledger/money/account.pb.h"
+#include "ledger/trade/monthly.h"
 
 namespace circula::cli {
 namespace {
@@ -35,6 +37,10 @@ using ledger::SubscriptionPeriod;
 bool is_finished(proto::ContractStatus status) {
   return status == proto::CONTRACT_STATUS_SETTLED || status == proto::CONTRACT_STATUS_CLOSED ||
          status == proto::CONTRACT_STATUS_TERMINATED;
+}
+
+bool is_purchase(const LedgerObject<proto::ContractState>& contract) {
+  return contract.id_in(proto::ContractState::kOrderFieldNumber).substr(2) == contract.id.substr(2);
 }
 
 std::string comma_list(const auto& texts) { return fmt::to_string(fmt::join(texts, ", ")); }
@@ -142,6 +148,9 @@ class Buying {
   }
 
   void answer() {
+    boost::json::object more;
+    if (obtained_) more[has_files() ? "download" : "token"] = obtained_->object;
+    if (!subscription().json().empty()) more["subscription"] = subscription().json();
     run_.answer("purchase",
                 {{"listing", tr("Listing"), listing_.id},
                  {"order", tr("Purchase order"), order_.id},
@@ -149,14 +158,18 @@ class Buying {
                 run_.is_waiting() ? ""
                 : obtained_       ? obtained_->text
                                   : conclusion(),
-                obtained_ ? boost::json::object{{has_files() ? "download" : "token", obtained_->object}}
-                          : boost::json::object());
+                more);
   }
 
  private:
   [[nodiscard]] bool has_files() const {
     return std::ranges::count(modes_, "file") + std::ranges::count(modes_, "report") != 0;
   }
+
+  [[nodiscard]] api::Subscription subscription() const {
+    return api::RelatedSubject(contract_.view).subscription();
+  }
+  [[nodiscard]] bool is_renewed() const { return subscription().contracts().size() > 1; }
 
   Result<void> read_modes() {
     CIRCULA_TRY(const auto licence, run_.read<proto::LicenceState>("licence/lc" + contract_.id.substr(2)));
@@ -172,6 +185,7 @@ class Buying {
     order_.id = "or" + id.substr(2);
     CIRCULA_TRY(run_.load(contract_, "ct" + id.substr(2)));
     CIRCULA_TRY(read_modes());
+    if (is_renewed() && !arguments_.has("output")) return {};
     if (has_files() || std::ranges::count(modes_, "api") != 0)
       obtained_ = obtain_purchase(buyer_.shell, contract_.id, has_files(), arguments_.text("output"));
     return {};
@@ -183,7 +197,17 @@ class Buying {
     return listing_->model() == proto::PRICING_MODEL_TIERED && order_->total_minor() != 0;
   }
 
-  // Continues a purchase that is in progress. One that has ended is repeated only with --again.
+  // Whether the buyer has received data, and has nothing left to fund. A purchase is funded only once.
+  [[nodiscard]] bool is_in_use(const LedgerObject<proto::ContractState>& contract) const {
+    const auto has_started = [](const proto::MilestoneState& one) {
+      return one.status() >= proto::CONTRACT_STATUS_DELIVERING;
+    };
+    return std::ranges::any_of(contract->milestones(), has_started) &&
+           (is_purchase(contract) ||
+            std::ranges::none_of(contract->milestones(), [&](const auto& one) { return needs_hold(one); }));
+  }
+
+  // Continues a purchase that is in progress. One that is in use or has ended is repeated only with --again.
   Result<void> find_order() {
     CIRCULA_TRY(const auto orders, run_.related<proto::OrderState>("order", "org/" + buyer_.oid()));
     std::optional<std::pair<decltype(order_), decltype(contract_)>> ended;
@@ -198,7 +222,10 @@ class Buying {
       LedgerObject<proto::ContractState> contract;
       if (status == proto::ORDER_STATUS_CONTRACTED) {
         CIRCULA_TRY(run_.load(contract, order.id_in(proto::OrderState::kContractFieldNumber)));
-        is_open = !is_finished(contract->status());
+        is_open = !is_finished(contract->status()) && !(arguments_.has("again") && is_in_use(contract));
+        if (const auto subscription = api::RelatedSubject(contract.view).subscription();
+            subscription.status() == "running" || subscription.status() == "cancelled")
+          running_ = subscription_text(subscription);
       }
       if (is_open) {
         order_ = order;
@@ -248,6 +275,11 @@ class Buying {
 
   Result<void> prepare_order() {
     CIRCULA_TRY(const auto purpose, chosen_purpose(listing_.state, arguments_.text("purpose")));
+    if (!running_.empty())
+      run_.plan(
+          tr("You already subscribe to this product. {} A purchase order does not renew that subscription, "
+             "so its months overlap.",
+             running_));
     const ledger::Seconds end = order_end(run_.now());
     CIRCULA_TRY(placing_,
                 buyer_.record("order place", record_arguments({{"LISTING", listing_.id},
@@ -435,7 +467,7 @@ class Buying {
   // A month that has passed unfunded had no calls.
   [[nodiscard]] bool needs_hold(const proto::MilestoneState& milestone) const {
     return milestone.status() == proto::CONTRACT_STATUS_SIGNED && milestone.amount_minor() != 0 &&
-           (!is_metered() || run_.now() <= milestone.due_s());
+           (!ledger::is_metered(milestone) || run_.now() <= milestone.due_s());
   }
 
   [[nodiscard]] std::int64_t unfunded_minor() const {
@@ -502,12 +534,15 @@ class Buying {
   [[nodiscard]] std::string conclusion() const {
     Shell& shell = buyer_.shell;
     const std::string id = short_id(contract_.id);
+    if (is_renewed())
+      return run_.advice(tr("Your subscription is renewed. {} Your API keys and downloads continue.",
+                            subscription_text(subscription())));
     if (is_finished(contract_->status()))
       return run_.advice(tr("This deal is complete. To buy the product a second time, use --again."));
     if (contract_->status() == proto::CONTRACT_STATUS_ACCEPTED) {
-      const bool is_purchase = order_.id.substr(2) == contract_.id.substr(2);
-      return run_.advice(tr("The delivery is accepted. {} must now settle it with `circula submit settle`.",
-                            run_.described({is_purchase ? contract_->seller() : contract_->exchange()})));
+      return run_.advice(
+          tr("The delivery is accepted. {} must now settle it with `circula submit settle`.",
+             run_.described({is_purchase(contract_) ? contract_->seller() : contract_->exchange()})));
     }
     std::string text;
     if (std::ranges::count(modes_, "api") != 0)
@@ -529,6 +564,7 @@ class Buying {
   LedgerObject<proto::ContractState> contract_;
   LedgerObject<proto::OrderState> order_;  // has the planned total and end before it has an id
   std::string product_, currency_;
+  std::string running_;  // describes the buyer's running subscription, if it has one
   std::vector<std::string> sellers_, modes_;
   RecordInput placing_;
   std::optional<OfferedPurchase> offered_;

@@ -14,7 +14,6 @@
 #include "client/text/language.h"
 #include "client/text/terms.h"
 #include "crypto/try.h"
-#include "ledger/trade/paid_months.h"
 #include "ledger/trade/subscription.h"
 
 namespace circula::cli {
@@ -107,20 +106,23 @@ Result<std::optional<OfferedPurchase>> plan_offered_purchase(
                 date_text(last_valid_text(ledger::end_of_day_after(run.now(), terms.delivery_days()))),
                 terms.acceptance_days()));
   }
-  const bool is_api = std::ranges::count(terms.modes(), proto::DELIVERY_MODE_API) != 0;
-  if (terms.period_months() != 0 && is_api && ledger::ends_with_paid_months(terms.licence_days()))
+  bool is_renewal = false;
+  for (const api::Consequence one : api::DryRunRecordsItem(trial.dry_run).consequences()) {
+    if (one.code() != "paid_until" && one.code() != "overlap") continue;
+    const boost::json::object& values = object_at(one, "values");
+    is_renewal = is_renewal || values.contains("renews_s");
+    run.plan(summary_phrase("labelled", {{"label", tr("Subscription")},
+                                         {"text", summary_phrase("consequence." + one.code(), values)}}));
+  }
+  if (terms.period_months() != 0 && buy.quantity() > terms.snapshot_months()) {
+    if (!is_renewal && !std::ranges::contains(terms.modes(), proto::DELIVERY_MODE_API))
+      run.plan(tr("The snapshot costs {}. Updates then arrive for {} more months.",
+                  amount_text(listing->price_minor() * terms.snapshot_months(), listing->currency()),
+                  buy.quantity() - terms.snapshot_months()));
     run.plan(
-        tr("Access ends on {}, with the months that you pay for. Either side can cancel the months that have "
-           "not started.",
-           date_text(last_valid_text(
-               ledger::same_day_months_later(ledger::end_of_day_after(run.now(), 0), buy.quantity())))));
-  else if (terms.period_months() != 0 && buy.quantity() > terms.snapshot_months())
-    run.plan(tr(
-        "The snapshot costs {}. Updates then arrive for {} more months. You can leave with `circula submit "
-        "contract terminate`, which returns the money for the periods that have not started. The seller can "
-        "cancel them too.",
-        amount_text(listing->price_minor() * terms.snapshot_months(), listing->currency()),
-        buy.quantity() - terms.snapshot_months()));
+        tr("You can leave with `circula submit contract terminate`, which returns the money for the "
+           "periods that have not started. The seller can cancel them too."));
+  }
   plan_offered_terms(run, terms, listing->exchange());
   return std::optional(OfferedPurchase{std::move(record), buy.total_minor()});
 }

@@ -49,8 +49,8 @@ constexpr Option kBuyOptions[] = {
     {"--forum", "@ORG", "Arbitrator for disputes (default: the chain's, if it has only one)"},
     {"--text", "FILE", "Contract document, whose digest goes to the ledger (default: the listing's offer)"},
     kWith,
-    {"--again", "", "Order again after a deal or order has ended, or propose terms that were declined",
-     Take::kFlag},
+    {"--again", "",
+     "Renew a subscription, buy a delivered product again, or repeat a declined or ended order", Take::kFlag},
 };
 
 const Command kSaleCommands[] = {

@@ -170,6 +170,7 @@ Result<std::string> SaleRun::submit(Party& author, const SaleStep& step) {
     report(*party, "sign_draft", tr("{}: draft signed", step.label), std::move(sent));
   }
   CIRCULA_TRY(wait_for_signers(author, step, draft, true));
+  if (awaited_) awaited_->ends_with_purchase = step.action == "buy";
   return std::string();
 }
 
@@ -246,7 +247,10 @@ void SaleRun::answer(std::string_view schema, const std::vector<Row>& rows, cons
                                 {"command", boost::json::value_from(awaited_->command)}};
     waiting.insert(awaited_->more.begin(), awaited_->more.end());
     object["waiting_for"] = std::move(waiting);
-    text += awaited_->text + "  " + command + "\n" + tr("Then run this command again to continue.\n");
+    text += awaited_->text + "  " + command + "\n" +
+            (again_ && awaited_->ends_with_purchase
+                 ? tr("That completes the purchase. Do not repeat --again, which would buy once more.\n")
+                 : tr("Then run this command again to continue.\n"));
   } else {
     text += (submitted_.empty()
                  ? tr("No step remained, so nothing was submitted. Options do not change a completed step.\n")

@@ -38,6 +38,7 @@ struct AwaitedAction {
   std::string text;                 // translated, and introduces the command
   std::vector<std::string> command;
   boost::json::object more = {};
+  bool ends_with_purchase = false;
 };
 
 // An asset, order or other object with the fields that the node reports. Without an id, it does not exist yet.

@@ -178,10 +178,16 @@ void warn_of_acceptance(Shell& shell, NodeClient& client, const Home& home, cons
 
 Result<int> download_deal(Shell& shell, Names& names, const std::string& id, const Arguments& arguments) {
   NodeClient& client = names.client();
-  CIRCULA_TRY(await_files(client, id, kDeliveryPatience));
-  CIRCULA_TRY(auto recipient, Recipient::make(client, id, arguments));
+  CIRCULA_TRY(const auto entitlement, api::as<api::Entitlement>(await_files(client, id, kDeliveryPatience)));
+  // A renewal has the newest data, and the deliveries that await the buyer.
+  const bool follows_renewal =
+      entitlement.files().has_renewal() && !arguments.has("milestone") && !arguments.has("revision");
+  CIRCULA_TRY(
+      auto recipient,
+      Recipient::make(client, follows_renewal ? entitlement.files().renewal().contract() : id, arguments));
   CIRCULA_TRY(const auto access, current_access(recipient));
-  if (recipient.wants_folder(access)) return download_folder(shell, names, recipient, access, arguments);
+  if (recipient.wants_folder(access))
+    return download_folder(shell, names, recipient, {id, access, entitlement.subscription()}, arguments);
   if (arguments.has("revision"))
     return error(Code::E_USAGE, UserMessage("{} applies only to a folder", "--revision"));
   CIRCULA_TRY(const auto file, recipient.chosen_file(access));
@@ -192,7 +198,7 @@ Result<int> download_deal(Shell& shell, Names& names, const std::string& id, con
     CIRCULA_TRY(keep_salt(wanted));
   }
   shell.answer("download",
-               {{"subject", id},
+               {{"subject", deal.id},
                 {"checkpoint", checkpoint_json(deal.as_of)},
                 {"milestone", wanted.milestone},
                 {"file", wanted.path},
@@ -231,7 +237,8 @@ const Command kDownloadCommands[] = {
     {"download", "Download a deal's file or folder, and verify it against the ledger", kDownloadOptions,
      &download_file, "ct-4h8d2x",
      "Waits up to 30 seconds for a funded delivery, and resumes an interrupted download. It acknowledges the "
-     "receipt, but never accepts the delivery. Run it again to bring a folder up to date."},
+     "receipt, but never accepts the delivery. Run it again to bring a folder up to date; that fails once a "
+     "subscription has ended and the folder has its last revision."},
 };
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <boost/json/value_from.hpp>
 #include <thread>
 
+#include "cli/display/subscription_text.h"
 #include "cli/services/fetch.h"
 #include "cli/services/receipt.h"
 #include "client/files/data_digest_file.h"
@@ -32,7 +33,7 @@ class FolderDownload {
   FolderDownload(Shell& shell, Names& names, Recipient& recipient, std::string directory)
       : shell_(shell), names_(names), recipient_(recipient), mirror_(std::move(directory)) {}
 
-  Result<int> run(boost::json::object access, const Arguments& arguments) {
+  Result<int> run(boost::json::object access, api::Subscription subscription, const Arguments& arguments) {
     CIRCULA_TRY([[maybe_unused]] const auto lock, mirror_.lock());
     CIRCULA_TRY(saved_, mirror_.statements());
     // The connector's decision can be a few seconds older than the proof.
@@ -51,10 +52,23 @@ class FolderDownload {
     CIRCULA_TRY(const auto sums, read_document(n, folders::kSumsName, folders::kSumsBytesMax));
     CIRCULA_TRY(const auto files, folders::files_of(statement, sums));
     CIRCULA_TRY(const auto update, mirror_.plan(files));
+    const auto before = mirror_.revision();
+    const bool is_unchanged = before && before->digest == statement.digest && update.written.empty();
     CIRCULA_TRY(const auto fetched, stage(statement, update));
     CIRCULA_TRY(save_evidence());
     CIRCULA_TRY(mirror_.apply(update, statements_[n], sums));
-    report(statement, fetched, n <= recorded);
+    const auto [advice, is_acknowledged] = acknowledge_up_to(statement.n);
+    // A job that updates the folder must not report success for ever.
+    if (is_unchanged && subscription.status() == "ended" && !arguments.has("revision") &&
+        !arguments.has("milestone"))
+      return error(
+          Code::E_LICENCE_INACTIVE,
+          UserMessage(
+              "the subscription has ended, and {} has its last revision, {}; subscribe again with "
+              "`circula buy {} --again`",
+              quoted_text(mirror_.directory()), n,
+              ledger::object_text(ledger::ObjectKind::kListing, ledger::short_id(deal_.contract.listing()))));
+    report(statement, fetched, n <= recorded, is_acknowledged, subscription, advice);
     return 0;
   }
 
@@ -193,7 +207,24 @@ class FolderDownload {
     return write_text(mirror_.own("deal"), deal_.id);
   }
 
-  void report(const folders::Statement& statement, std::uint64_t fetched, bool is_recorded) {
+  // Returns the advice on acceptances, and whether the last delivery is acknowledged.
+  std::pair<std::string, bool> acknowledge_up_to(std::uint32_t revision) {
+    std::string text;
+    bool is_acknowledged = false;
+    for (const auto& [milestone, delivery] : deal_.deliveries) {
+      const std::uint32_t delivered = delivered_revision(deal_, chain_, milestone);
+      if (delivered == 0 || delivered > revision || deal_.delivered_file(milestone) == nullptr ||
+          withdrawn_.contains(delivered))
+        continue;
+      is_acknowledged = acknowledge(names_, deal_, recipient_.key(), milestone);
+      if (const std::string advice = acceptance_advice(shell_, deal_, milestone); !advice.empty())
+        text += tr("  Milestone {} has delivered revision {}.\n", milestone, delivered) + advice;
+    }
+    return {text, is_acknowledged};
+  }
+
+  void report(const folders::Statement& statement, std::uint64_t fetched, bool is_recorded,
+              bool is_acknowledged, api::Subscription subscription, const std::string& advice) {
     std::string text =
         checkpoint_heading(deal_.as_of) +
         tr("{} {} has revision {}. Files: {}; bytes: {}; files downloaded: {}\n", shell_.terminal().good(),
@@ -202,28 +233,23 @@ class FolderDownload {
     if (!withdrawn_.empty())
       text += tr("  The provider has withdrawn these revisions; delete your other copies of them: {}\n",
                  fmt::to_string(fmt::join(withdrawn_, ", ")));
-    bool is_acknowledged = false;
-    for (const auto& [milestone, delivery] : deal_.deliveries) {
-      const std::uint32_t delivered = delivered_revision(deal_, chain_, milestone);
-      if (delivered == 0 || delivered > statement.n || deal_.delivered_file(milestone) == nullptr ||
-          withdrawn_.contains(delivered))
-        continue;
-      is_acknowledged = acknowledge(names_, deal_, recipient_.key(), milestone);
-      if (const std::string advice = acceptance_advice(shell_, deal_, milestone); !advice.empty())
-        text += tr("  Milestone {} has delivered revision {}.\n", milestone, delivered) + advice;
+    boost::json::object answer{{"subject", deal_.id},
+                               {"checkpoint", checkpoint_json(deal_.as_of)},
+                               {"directory", mirror_.directory()},
+                               {"revision", statement.n},
+                               {"files", statement.files},
+                               {"size_bytes", std::to_string(statement.size_bytes)},
+                               {"fetched", fetched},
+                               {"recorded", is_recorded},
+                               {"withdrawn", boost::json::value_from(withdrawn_)},
+                               {"acknowledged", is_acknowledged}};
+    text += advice;
+    if (!subscription.json().empty()) {
+      answer.insert(
+          {{"subscription", subscription.json()}, {"unverified", boost::json::array{"subscription"}}});
+      text += tr("  Reported by the node, unverified: {}\n", subscription_text(subscription));
     }
-    shell_.answer("folder_download",
-                  {{"subject", deal_.id},
-                   {"checkpoint", checkpoint_json(deal_.as_of)},
-                   {"directory", mirror_.directory()},
-                   {"revision", statement.n},
-                   {"files", statement.files},
-                   {"size_bytes", std::to_string(statement.size_bytes)},
-                   {"fetched", fetched},
-                   {"recorded", is_recorded},
-                   {"withdrawn", boost::json::value_from(withdrawn_)},
-                   {"acknowledged", is_acknowledged}},
-                  text);
+    shell_.answer("folder_download", answer, text);
   }
 
   Shell& shell_;
@@ -240,14 +266,15 @@ class FolderDownload {
 
 }  // namespace
 
-Result<int> download_folder(Shell& shell, Names& names, Recipient& recipient, boost::json::object access,
+Result<int> download_folder(Shell& shell, Names& names, Recipient& recipient, const OfferedDownload& offered,
                             const Arguments& arguments) {
   const Deal& deal = recipient.deal();
-  const std::string directory = arguments.text("output", short_id(deal.id));
+  const std::string directory = arguments.text("output", short_id(offered.named));
   if (directory == "-") return error(Code::E_USAGE, "this deal delivers a folder; give -o a directory");
   const auto is_personal = is_personal_title(names.client(), deal.title, deal.title_version);
   if (is_personal && *is_personal) ::mkdir(directory.c_str(), S_IRWXU);
-  return FolderDownload(shell, names, recipient, directory).run(std::move(access), arguments);
+  return FolderDownload(shell, names, recipient, directory)
+      .run(offered.access, offered.subscription, arguments);
 }
 
 }  // namespace circula::cli::connector

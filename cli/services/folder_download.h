@@ -6,8 +6,12 @@
 
 namespace circula::cli::connector {
 
-// `access` is the connector's answer, which offers a folder.
+struct OfferedDownload {
+  std::string named;           // the deal that the user chose, which the recipient's may renew
+  boost::json::object access;  // the connector's answer, which offers a folder
+  api::Subscription subscription;
+};
 [[nodiscard]] Result<int> download_folder(Shell& shell, Names& names, Recipient& recipient,
-                                          boost::json::object access, const Arguments& arguments);
+                                          const OfferedDownload& offered, const Arguments& arguments);
 
 }  // namespace circula::cli::connector

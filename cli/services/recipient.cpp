@@ -27,19 +27,24 @@ Result<std::string> only_contract_of(NodeClient& client, const std::string& own,
   CIRCULA_TRY(const auto contracts,
               list_subjects<ContractState>(client, "/v1/related?kind=contract&limit=1000&to=org/" + own,
                                            Amounts::kUnused));
-  std::vector<std::string> found;
+  std::set<std::string> found, running;  // a subscription counts as its first contract
   for (const auto& [contract, state, view] : contracts) {
     const bool matches =
         sold_title(view) == id || shown_id<ContractState>(view, ContractState::kListingFieldNumber) == id;
-    if (matches && state.buyer() == own && state.status() != ledger::proto::CONTRACT_STATUS_TERMINATED)
-      found.push_back(contract);
+    if (!matches || state.buyer() != own || state.status() == ledger::proto::CONTRACT_STATUS_TERMINATED)
+      continue;
+    const auto subscription = api::RelatedSubject(view).subscription();
+    const std::string first = subscription.contracts().empty() ? contract : subscription.contracts().front();
+    found.insert(first);
+    if (subscription.status() != "ended") running.insert(first);
   }
-  if (found.size() == 1) return found.front();
+  if (!running.empty()) found = std::move(running);
+  if (found.size() == 1) return *found.begin();
   if (found.empty())
     return error(Code::E_NOT_FOUND,
                  UserMessage("you have no contract for {}; select the buyer's home, or name a licence", id));
   return error(Code::E_USAGE, UserMessage("you have {} contracts for {}; name one, such as {}", found.size(),
-                                          id, found.back()));
+                                          id, *found.begin()));
 }
 
 Result<boost::json::object> connector_answer(const Result<node::HttpReply>& reply) {
@@ -77,7 +82,8 @@ Result<std::string> named_deal(Names& names, const Arguments& arguments) {
   return id;
 }
 
-Result<void> await_files(NodeClient& client, const std::string& id, std::chrono::seconds patience) {
+Result<boost::json::object> await_files(NodeClient& client, const std::string& id,
+                                        std::chrono::seconds patience) {
   const auto deadline = std::chrono::steady_clock::now() + patience;
   for (bool is_first = true;; is_first = false) {
     CIRCULA_TRY(const auto answer,
@@ -87,7 +93,8 @@ Result<void> await_files(NodeClient& client, const std::string& id, std::chrono:
     if (!allowed && allowed.error().code == Code::E_SCOPE_EXCEEDS && entitlement.api().allowed())
       return error(Code::E_SCOPE_EXCEEDS,
                    UserMessage("{} is for an API, not a file; create a key with `circula token {}`", id, id));
-    if (allowed || allowed.error().code != Code::E_NOT_DELIVERED || !id.starts_with("ct-")) return allowed;
+    if (allowed) return entitlement.json();
+    if (allowed.error().code != Code::E_NOT_DELIVERED || !id.starts_with("ct-")) return allowed.error();
     if (std::chrono::steady_clock::now() >= deadline)
       return error(Code::E_NOT_DELIVERED,
                    UserMessage("{}; ask the seller whether its connector is running and has the file",

@@ -10,10 +10,10 @@
 
 namespace circula::cli::connector {
 
-inline constexpr Option kDealOption = {
-    "ID", "",
-    "Contract, standalone licence or sharing request; or a product or listing of which you have one contract",
-    Take::kValue, true};
+inline constexpr Option kDealOption = {"ID", "",
+                                       "Contract, standalone licence or sharing request; or a product or "
+                                       "listing of which you have one contract or subscription",
+                                       Take::kValue, true};
 inline constexpr Option kConnectorOption = {"--connector", "URL",
                                             "Use this connector (default: the one that the ledger names)"};
 inline constexpr Option kTokenKeyOption = {"--key", "KEY",
@@ -29,9 +29,9 @@ inline constexpr Option kFileMilestoneOption = {
 // The deal that kDealOption names.
 [[nodiscard]] Result<std::string> named_deal(Names& names, const Arguments& arguments);
 
-// Waits while a funded contract awaits its delivery. Returns the ledger's refusal, if there is one.
-[[nodiscard]] Result<void> await_files(NodeClient& client, const std::string& id,
-                                       std::chrono::seconds patience);
+// Waits while a funded contract awaits its delivery. Returns its entitlement, or the ledger's refusal.
+[[nodiscard]] Result<boost::json::object> await_files(NodeClient& client, const std::string& id,
+                                                      std::chrono::seconds patience);
 
 class Recipient {
  public:

@@ -24,7 +24,6 @@
 #include "ledger/trade/milestone.h"
 #include "ledger/trade/monthly.h"
 #include "ledger/trade/offer.pb.h"
-#include "ledger/trade/paid_months.h"
 
 namespace circula::ledger {
 namespace {
@@ -125,58 +124,12 @@ void add_contracts(RecordChanges& changes) {
       continue;
     }
     const auto licence = changes.now.must_read<proto::LicenceState>(licence_key(changes.record));
-    changes.add(
-        kIrreversible, "purchase", key,
-        {{"seller", after.seller()},
-         {"licence", json_view(licence.terms())},
-         {"acceptance_days", after.acceptance_days()},
-         {"forum", after.forum()},
-         {"has_periods", after.milestones_size() > 1},
-         {"has_paid_months", std::ranges::count(licence.terms().modes(), proto::DELIVERY_MODE_API) != 0 &&
-                                 paid_until(changes.now, {changes.record, after})}});
-  }
-}
-
-// The exclusive end of the calls or updates that remain after a termination, or 0. A delivery in progress continues.
-Seconds end_of_remaining_periods(Execution& now, LiveContract contract, bool is_api) {
-  Seconds end_s = 0;
-  for (std::uint32_t n = 0; proto::MilestoneState & milestone : *contract.state.mutable_milestones()) {
-    ++n;
-    if (milestone.status() == proto::CONTRACT_STATUS_TERMINATED) continue;
-    if (is_metered(milestone)) end_s = milestone.due_s() + 1;
-    if (!is_api && n > 1) end_s = period_end(contract.state, n);
-    if (milestone.status() != proto::CONTRACT_STATUS_DELIVERING || milestone.rejected()) continue;
-    milestone.set_status(proto::CONTRACT_STATUS_DELIVERED);
-    milestone.set_delivered_at_s(now.time_s());
-  }
-  end_s = is_api ? paid_until(now, contract).value_or(end_s) : end_s;
-  return end_s > now.time_s() ? end_s : 0;
-}
-
-// A licence that ends with the contract has a consequence of its own.
-void add_last_days(RecordChanges& changes) {
-  const auto terminated = [](const proto::ContractState& contract) {
-    return std::ranges::count(contract.milestones(), proto::CONTRACT_STATUS_TERMINATED,
-                              &proto::MilestoneState::status);
-  };
-  for (const auto& [key, is_new, before, after] : changes.of<proto::ContractState>()) {
-    if (after.exchange().empty() || terminated(after) == terminated(before)) continue;
-    const LiveContract contract{first_id_in(key), after};
-    const auto licence = changes.now.must_read<proto::LicenceState>(licence_key(contract.id));
-    if (licence.status() > proto::LICENCE_STATUS_ACTIVE) continue;
-    const auto& modes = licence.terms().modes();
-    const auto add = [&](std::string_view code, bool is_api) {
-      const Seconds end_s =
-          std::min(end_of_remaining_periods(changes.now, contract, is_api), licence.terms().to_s());
-      boost::json::object values;
-      if (end_s != 0) values["to_s"] = std::to_string(end_s);
-      changes.add(kIrreversible, code, key, std::move(values));
-    };
-    if (std::ranges::count(modes, proto::DELIVERY_MODE_API) != 0) {
-      add("calls_end", true);
-    } else if (contract.is_purchase()) {
-      add("updates_end", false);
-    }
+    changes.add(kIrreversible, "purchase", key,
+                {{"seller", after.seller()},
+                 {"licence", json_view(licence.terms())},
+                 {"acceptance_days", after.acceptance_days()},
+                 {"forum", after.forum()},
+                 {"has_periods", after.milestones_size() > 1}});
   }
 }
 
@@ -207,7 +160,6 @@ void find_irreversible(RecordChanges& changes) {
   add_created<proto::CatalogueState>(changes, "public");
   add_acceptances(changes);
   add_endings(changes);
-  add_last_days(changes);
   add_burdens(changes);
   add_judging_hosts(changes);
   for (const auto& offer : changes.of<proto::OfferState>()) {

@@ -12,6 +12,8 @@
 
 namespace circula::ledger {
 
+class SubscriptionFinder;
+
 template <class Fields>
 struct Changed {
   SubjectKey key;
@@ -26,7 +28,8 @@ struct RecordChanges {
     std::optional<std::string> before;
   };
 
-  Execution& now;  // reads the state after the record
+  Execution& now;                     // reads the state after the record
+  SubscriptionFinder& subscriptions;  // in that state
   ShortId record;
   std::set<std::string> signers;  // the organisations that have signed or must sign
   std::vector<Row> rows = {};
@@ -59,6 +62,7 @@ void find_money(RecordChanges& changes);
 void find_counts(RecordChanges& changes);
 void find_replaced_values(RecordChanges& changes);
 void find_irreversible(RecordChanges& changes);
+void find_paid_terms(RecordChanges& changes);
 void find_remaining_freezes(RecordChanges& changes);
 void find_unfrozen_titles(RecordChanges& changes);
 

@@ -16,7 +16,7 @@ struct Hazard {
   UserMessage detail;                     // the fault and its remedy
   std::vector<SubjectKey> subjects = {};  // the private ones that it follows from; only their readers see it
 
-  // Only a connector knows whether this hazard is real. It is void if that one still serves the file.
+  // Only a connector knows whether this hazard is real. It is void if that one confirms the path.
   struct Question {
     std::string process;  // the delivery's provider_process
     std::string path;

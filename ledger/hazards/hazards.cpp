@@ -49,6 +49,7 @@ Hazards find_hazards(const RecordChanges& changes, const Histories& histories) {
   find_sale_hazards(changes, histories, found);
   find_agreement_hazards(changes, found);
   find_payment_hazards(changes, histories, found);
+  find_renewal_hazards(changes, histories, found);
   return found;
 }
 

@@ -20,6 +20,13 @@ struct Histories {
   [[nodiscard]] std::vector<HistoryRow> recent(const SubjectKey& key) const;
 };
 
+struct LastDelivery {
+  std::string process, digest;
+  bool is_acknowledged = false;
+};
+// Of a milestone, from its contract's history.
+[[nodiscard]] LastDelivery last_delivery(const std::vector<HistoryRow>& history, std::uint32_t n);
+
 [[nodiscard]] Hazards find_hazards(const RecordChanges& changes, const Histories& histories);
 // Adds the tasks for subjects that have a hazard already. It is called like a Family::tasks.
 void hazard_tasks(TaskList& list);
@@ -29,6 +36,7 @@ void find_offer_hazards(const RecordChanges& changes, Hazards& found);
 void find_sale_hazards(const RecordChanges& changes, const Histories& histories, Hazards& found);
 void find_agreement_hazards(const RecordChanges& changes, Hazards& found);
 void find_payment_hazards(const RecordChanges& changes, const Histories& histories, Hazards& found);
+void find_renewal_hazards(const RecordChanges& changes, const Histories& histories, Hazards& found);
 void offer_hazard_tasks(TaskList& list);
 
 // If this version of the agreement pays an organisation that has since given up right O of its title, or of the asset

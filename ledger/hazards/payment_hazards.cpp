@@ -11,31 +11,12 @@
 namespace circula::ledger {
 namespace {
 
-struct LastDelivery {
-  std::string process, digest;
-  bool is_acknowledged = false;
-};
-
 template <class Fields>
 std::optional<Fields> effect_on(const Effect& effect, std::uint16_t type, std::uint32_t n) {
   Fields fields;
   return effect.type == type && fields.ParseFromString(effect.fields) && fields.n() == n
              ? std::optional(fields)
              : std::nullopt;
-}
-
-LastDelivery last_delivery(const std::vector<HistoryRow>& history, std::uint32_t n) {
-  LastDelivery last;
-  for (const HistoryRow& row : history) {
-    const Effect effect = must(decode_effect(row.effect));
-    if (const auto started = effect_on<proto::DeliveryStarted>(effect, kEffectDeliveryStarted, n))
-      last.process = started->start().provider_process();
-    if (const auto completed = effect_on<proto::DeliveryCompleted>(effect, kEffectDeliveryCompleted, n))
-      last = {last.process, completed->complete().content().digest()};
-    if (effect_on<proto::DeliveryAcknowledged>(effect, kEffectDeliveryAcknowledged, n))
-      last.is_acknowledged = true;
-  }
-  return last;
 }
 
 // Silence accepts a delivery, even one whose file was withdrawn or lost before the buyer came for it.
@@ -64,6 +45,20 @@ void add_unfetched_files(const Changed<proto::ContractState>& contract, const Hi
 }
 
 }  // namespace
+
+LastDelivery last_delivery(const std::vector<HistoryRow>& history, std::uint32_t n) {
+  LastDelivery last;
+  for (const HistoryRow& row : history) {
+    const Effect effect = must(decode_effect(row.effect));
+    if (const auto started = effect_on<proto::DeliveryStarted>(effect, kEffectDeliveryStarted, n))
+      last.process = started->start().provider_process();
+    if (const auto completed = effect_on<proto::DeliveryCompleted>(effect, kEffectDeliveryCompleted, n))
+      last = {last.process, completed->complete().content().digest()};
+    if (effect_on<proto::DeliveryAcknowledged>(effect, kEffectDeliveryAcknowledged, n))
+      last.is_acknowledged = true;
+  }
+  return last;
+}
 
 void find_payment_hazards(const RecordChanges& changes, const Histories& histories, Hazards& found) {
   for (const auto& [key, is_new, before, payout] : changes.of<proto::PayoutState>()) {

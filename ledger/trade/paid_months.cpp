@@ -8,7 +8,7 @@
 
 namespace circula::ledger {
 
-std::optional<Seconds> paid_until(Execution& execution, const LiveContract& contract) {
+std::optional<Seconds> paid_until(Execution& execution, const LiveContract& contract, Seconds from_s) {
   if (!contract.is_purchase() || contract.is_free() || is_metered(contract.state.milestones(0)))
     return std::nullopt;
   const auto licence = execution.must_read<proto::LicenceState>(licence_key(contract.id));
@@ -25,7 +25,8 @@ std::optional<Seconds> paid_until(Execution& execution, const LiveContract& cont
   }
   const std::uint32_t quantity = execution.must_read<proto::OrderState>(order_key(contract.id)).quantity();
   return same_day_months_later(
-      start, static_cast<std::uint64_t>(delivered_minor * quantity / contract.state.total_minor()));
+      std::max(start, from_s),
+      static_cast<std::uint64_t>(delivered_minor * quantity / contract.state.total_minor()));
 }
 
 }  // namespace circula::ledger

@@ -19,7 +19,8 @@ inline constexpr std::uint32_t kPaidMonthsLicenceDays = 410;
 }
 
 // The exclusive end of the months delivered without a gap, which is their start if there is none. Nothing if the contract
-// has no such limit.
-[[nodiscard]] std::optional<Seconds> paid_until(Execution& execution, const LiveContract& contract);
+// has no such limit. The months of a renewal start at `from_s`.
+[[nodiscard]] std::optional<Seconds> paid_until(Execution& execution, const LiveContract& contract,
+                                                Seconds from_s = 0);
 
 }  // namespace circula::ledger

@@ -16,6 +16,7 @@
 #include "node/api/followed_names.h"
 #include "node/api/operator_token.h"
 #include "node/api/reminder_view.h"
+#include "node/api/subscription_view.h"
 #include "node/api/unused_view.h"
 #include "node/api/withholding.h"
 #include "node/http/header_fields.h"
@@ -186,6 +187,7 @@ std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, const
   all.push_back(std::make_unique<views::DisposalsView>());
   all.push_back(follow_up_view(backend));
   all.push_back(reminder_view(backend));
+  all.push_back(subscription_view(backend));
   return all;
 }
 

@@ -53,8 +53,8 @@ class Backend {
   // By envelope id or record id.
   virtual void status_of(const Digest& id, std::function<void(EnvelopeStatus)> done) = 0;
   // Runs on the calling thread, beside execution. `explains`: also derives the consequences.
-  [[nodiscard]] virtual ledger::Result<std::vector<ledger::DryRun>> dry_run(const ledger::Envelope& envelope,
-                                                                            bool explains) const = 0;
+  [[nodiscard]] virtual ledger::Result<std::vector<ledger::DryRun>> dry_run(
+      const ledger::Envelope& envelope, bool explains, const ledger::MonthlyContracts& monthly) const = 0;
   [[nodiscard]] virtual Budgets& budgets() = 0;
   // Of the executed state, now, like index(): who may read what is decided by it.
   [[nodiscard]] virtual ledger::Result<std::optional<ledger::Subject>> subject(

@@ -10,6 +10,8 @@
 #include "node/api/context.h"
 #include "node/api/parameters.h"
 #include "node/api/subject_view.h"
+#include "node/api/subscription_view.h"
+#include "node/api/subscriptions.h"
 #include "node/api/views.h"
 #include "node/messages/message_json.h"
 
@@ -51,6 +53,12 @@ boost::json::object permission_view(const ledger::Result<ledger::Permission>& pe
   if (!permission) return disallowed_view(permission.error());
   boost::json::object view{{"allowed", true}, {"end_s", std::to_string(permission->end_s)}};
   view["milestones"] = boost::json::array(permission->milestones.begin(), permission->milestones.end());
+  if (const auto& renewal = permission->renewal)
+    view["renewal"] = {
+        {"contract", ledger::object_text(ledger::ObjectKind::kContract, renewal->contract)},
+        {"version", number_text(renewal->version)},
+        {"milestones", boost::json::array(renewal->milestones.begin(), renewal->milestones.end())}};
+  if (permission->updates_end_s != 0) view["updates_end_s"] = std::to_string(permission->updates_end_s);
   if (!permission->units_max) return view;
   view["units_max"] = number_text(*permission->units_max);
   view["units"] = number_text(permission->units);
@@ -85,7 +93,7 @@ boost::json::object key_entitlement_view(const crypto::PublicKey& key,
   return view;
 }
 
-Answer list_entitlements(const Context& context, const Request& request) {
+Answer list_entitlements(Context& context, const Request& request) {
   const Backend& backend = context.backend;
   CIRCULA_TRY(auto subjects, entitlement_list(request, "of"));
   for (std::string& subject : subjects) {
@@ -101,13 +109,16 @@ Answer list_entitlements(const Context& context, const Request& request) {
   std::ranges::copy_if(subjects, std::back_inserter(readable),
                        [&](const auto& key) { return caller.may_read_subject(key); });
   CIRCULA_TRY(const auto found,
-              ledger::find_entitlements(backend.genesis(), backend.reader(), now_ms, readable, keys));
+              ledger::find_entitlements(backend.genesis(), backend.reader(), now_ms, readable, keys,
+                                        monthly_contracts(context.followed)));
 
   boost::json::array subject_views, key_views;
+  SubscriptionReader subscriptions(backend, caller, monthly_contracts(context.followed));
   for (const ledger::SubjectKey& key : subjects) {
     const auto at = static_cast<std::size_t>(std::ranges::find(readable, key) - readable.begin());
     CIRCULA_TRY(auto view, entitlement_view(backend, key,
                                             at < readable.size() ? found.subjects[at] : Caller::not_party()));
+    CIRCULA_TRY(subscriptions.put(view, key));
     subject_views.push_back(std::move(view));
   }
   for (std::size_t at = 0; at < keys.size(); ++at)

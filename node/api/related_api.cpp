@@ -18,6 +18,8 @@
 #include "node/api/parameters.h"
 #include "node/api/registrars_work.h"
 #include "node/api/subject_view.h"
+#include "node/api/subscription_view.h"
+#include "node/api/subscriptions.h"
 #include "node/api/views.h"
 #include "node/views/related_page.h"
 #include "node/views/related_view.h"
@@ -138,7 +140,7 @@ ledger::Result<TypedQuestion> read_related_question(const Backend& backend, cons
   return question;
 }
 
-Answer related(const Context& context, const Request& request, views::HeldViews& rows) {
+Answer related(Context& context, const Request& request, views::HeldViews& rows) {
   const Backend& backend = context.backend;
   const Caller caller = Caller::of(backend, request.caller);
   CIRCULA_TRY(const auto question, read_related_question(backend, caller, request));
@@ -151,12 +153,14 @@ Answer related(const Context& context, const Request& request, views::HeldViews&
   rows.release();
   json::object answer;
   json::array& shown = answer["subjects"].emplace_array();
+  SubscriptionReader subscriptions(backend, caller, monthly_contracts(context.followed));
   for (const views::RelatedPlace& place : page->places) {
     CIRCULA_TRY(const auto subject, backend.subject(place.key));
     if (!subject) continue;
     json::object view = subject_reference(backend, place.key);
     put_fields(view, backend, place.key, *subject);
     CIRCULA_TRY(put_last(view, backend, place.key, *subject));
+    CIRCULA_TRY(subscriptions.put(view, place.key));
     shown.push_back(std::move(view));
   }
   if (page->end) answer["next"] = question.target + "&cursor=" + cursor_after(question, *page->end);
@@ -235,7 +239,7 @@ Routes related_routes(const ContextPtr& context) {
            "/v1/related",
            Visibility::public_,
            {"listRelated", "What names an organisation or an object, the newest change first", "Related"},
-           when_followed(context, std::bind_front(related, std::cref(*context))),
+           when_followed(context, std::bind_front(related, std::ref(*context))),
            {{"to",
              "the key of what is named: org/ and a code, asset/, product/, listing/ and an id. With one "
              "public kind, up to 100 comma-separated ids",

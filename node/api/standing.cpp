@@ -5,7 +5,6 @@
 
 #include "ledger/agreements/event.pb.h"
 #include "ledger/assets/operated.pb.h"
-#include "ledger/assets/product.pb.h"
 #include "ledger/disputes/dispute.h"
 #include "ledger/market/listing.pb.h"
 #include "ledger/market/order.pb.h"
@@ -114,9 +113,7 @@ class StandingReader {
       net_minor += price_minor;
       if (!contract.exchange().empty()) put_refund_facts(row, n, milestone, price_minor, disputed);
     }
-    boost::json::object deal{{"net_minor", std::to_string(net_minor)}, {"milestones", std::move(milestones)}};
-    put_end_of_updates(deal, contract);
-    view_["deal"] = std::move(deal);
+    view_["deal"] = {{"net_minor", std::to_string(net_minor)}, {"milestones", std::move(milestones)}};
     return standing.empty() ? kContractStatuses[contract.status()] : standing;
   }
 
@@ -182,26 +179,6 @@ class StandingReader {
     const Seconds from_s = std::max(milestone.accepted_at_s(), milestone.accept_until_s());
     if (const auto parameters = read<ledger::proto::Parameters>(backend_, ledger::config_key("parameters")))
       put_time(row, "dispute_until", ledger::ledger_ms(ledger::dispute_window_end(*parameters, from_s)));
-  }
-
-  void put_end_of_updates(boost::json::object& deal, const ledger::proto::ContractState& contract) const {
-    if (contract.milestones_size() < 2 || contract.exchange().empty() ||
-        contract.milestones(0).trigger() != ledger::proto::MILESTONE_TRIGGER_DELIVERY)
-      return;
-    const auto licence = read<ledger::proto::LicenceState>(backend_, ledger::licence_key(id()));
-    if (!licence || std::ranges::count(licence->terms().modes(), ledger::proto::DELIVERY_MODE_API) ==
-                        licence->terms().modes_size())
-      return;
-    const auto version = read<ledger::proto::ProductVersionState>(
-        backend_, ledger::product_key(ledger::short_id(licence->product()), licence->product_version()));
-    if (!version || version->description().unit() != ledger::proto::PRODUCT_UNIT_MONTH) return;
-    deal["has_updates"] = false;
-    for (int n = 2; n <= contract.milestones_size(); ++n) {
-      if (contract.milestones(n - 1).status() == ledger::proto::CONTRACT_STATUS_TERMINATED) continue;
-      const Seconds end_s = ledger::period_end(contract, static_cast<std::uint32_t>(n));
-      put_time(deal, "updates_end", ledger::ledger_ms(end_s));
-      deal["has_updates"] = !has_passed(end_s);
-    }
   }
 
   const Backend& backend_;

@@ -16,6 +16,8 @@
 #include "node/api/parameters.h"
 #include "node/api/readable.h"
 #include "node/api/subject_view.h"
+#include "node/api/subscription_view.h"
+#include "node/api/subscriptions.h"
 #include "node/api/views.h"
 #include "node/openapi/message_schemas.h"
 
@@ -43,12 +45,14 @@ ledger::Result<FoundSubject> readable(const Backend& backend, std::string_view k
   return FoundSubject{std::move(*key), std::move(**subject)};
 }
 
-Answer show(const Context& context, std::string_view kind, const Request& request) {
+Answer show(Context& context, std::string_view kind, const Request& request) {
   const Backend& backend = context.backend;
   auto found = readable(backend, kind, request);
   if (!found) return found.error();
   json::object view = subject_reference(backend, found->key);
   put_fields(view, backend, found->key, found->subject);
+  const Caller caller = Caller::of(backend, request.caller);
+  CIRCULA_TRY(SubscriptionReader(backend, caller, monthly_contracts(context.followed)).put(view, found->key));
   view["history_root"] = hex_text(found->subject.history.root().view());
   view["value"] = base64url_text(found->subject.value());
   if (auto put = put_last(view, backend, found->key, found->subject); !put) return put.error();

@@ -13,6 +13,7 @@
 #include "node/api/envelope_answer.h"
 #include "node/api/parameters.h"
 #include "node/api/posted_message.h"
+#include "node/api/subscription_view.h"
 #include "node/api/terms_access.h"
 #include "node/api/views.h"
 
@@ -242,10 +243,11 @@ ledger::Result<void> check_replaced_terms_readable(const Backend& backend, const
   return {};
 }
 
-Answer answer_dry_run(const Backend& backend, const Caller& caller, const ledger::Envelope& envelope,
+Answer answer_dry_run(Context& context, const Caller& caller, const ledger::Envelope& envelope,
                       bool is_brief) {
+  const Backend& backend = context.backend;
   CIRCULA_TRY(check_expectations_readable(caller, envelope));
-  CIRCULA_TRY(const auto runs, backend.dry_run(envelope, !is_brief));
+  CIRCULA_TRY(const auto runs, backend.dry_run(envelope, !is_brief, monthly_contracts(context.followed)));
   CIRCULA_TRY(check_open_to(caller, runs));
   CIRCULA_TRY(check_replaced_terms_readable(backend, caller, envelope));
   json::array records;
@@ -278,9 +280,9 @@ void dry_run(const ContextPtr& context, const Request& request, const Respond& r
   if (!envelope) return respond(Response::problem(envelope.error(), request.trace));
   const auto is_brief = flag_parameter(request, "brief");
   if (!is_brief) return respond(Response::problem(is_brief.error(), request.trace));
-  const auto run = [&backend = context->backend, envelope = *envelope, is_brief = *is_brief,
-                    key = request.caller, trace = request.trace, respond] {
-    Answer answer = answer_dry_run(backend, Caller::of(backend, key), *envelope, is_brief);
+  const auto run = [&context = *context, envelope = *envelope, is_brief = *is_brief, key = request.caller,
+                    trace = request.trace, respond] {
+    Answer answer = answer_dry_run(context, Caller::of(context.backend, key), *envelope, is_brief);
     respond(answer ? std::move(*answer) : Response::problem(answer.error(), trace));
   };
   const bool urgent = (*envelope)->records().size() == 1 && is_urgent(**envelope);

@@ -17,6 +17,8 @@
 #include "node/api/registrars_work.h"
 #include "node/api/reminder_view.h"
 #include "node/api/subject_view.h"
+#include "node/api/subscription_view.h"
+#include "node/api/subscriptions.h"
 #include "node/api/task_query.h"
 #include "node/api/task_waits.h"
 #include "node/api/views.h"
@@ -249,13 +251,16 @@ ledger::Result<std::set<SubjectKey>> reminded_subjects(const Backend& backend, c
   std::set<SubjectKey> reminded;
   if (party.empty() || query.after || !caller.may_read({party})) return reminded;
   CIRCULA_TRY(const auto keys, reminder_candidates(rows, party, static_cast<ledger::Seconds>(now_ms / 1000)));
+  SubscriptionReader subscriptions(backend, caller, monthly_contracts(rows));
   for (const SubjectKey& key : keys) {
     const bool is_wanted = query.kinds == views::RelatedView::kinds() ||
                            std::ranges::count(query.kinds, ledger::kind_of(key)) != 0;
     if (!is_wanted || (!query.object.empty() && key != query.object) || !caller.may_read_subject(key))
       continue;
     CIRCULA_TRY(const bool has_successor, is_superseded(backend, rows, key));
-    if (!has_successor) reminded.insert(key);
+    // The task to renew it replaces that of its licence.
+    CIRCULA_TRY(const auto* subscription, subscriptions.of(key));
+    if (!has_successor && subscription == nullptr) reminded.insert(key);
   }
   return reminded;
 }
@@ -269,6 +274,11 @@ ledger::Result<std::vector<ledger::SubjectTasks>> page_tasks(const Backend& back
   std::vector<FollowUp> further;
   if (!query.actor.empty() && !query.after && caller.may_read({query.actor})) {
     CIRCULA_TRY(further, follow_ups(backend, rows, query, now_ms));
+    if (std::ranges::contains(query.kinds, SubjectKind::kContract)) {
+      CIRCULA_TRY(const auto renewals,
+                  renewal_tasks(backend, caller, rows, query, static_cast<ledger::Seconds>(now_ms / 1000)));
+      further.append_range(renewals);
+    }
     std::erase_if(further, [&](const FollowUp& one) { return !caller.may_read_subject(one.subject); });
   }
   CIRCULA_TRY(const auto reminded, reminded_subjects(backend, caller, query, rows, now_ms));

@@ -148,6 +148,8 @@ std::vector<Schema> alternatives_of(const ledger::SubjectKindRow& kind) {
       kind.kind == kPayout)
     common.push_back({"standing", text(), false});
   if (kind.kind == kContract) common.push_back({"deal", named("Deal"), false});
+  if (kind.kind == kContract || kind.kind == kLicence)
+    common.push_back({"subscription", named("Subscription"), false});
   if (kind.kind == kShare)
     common.insert(common.end(),
                   {{"due", text(), false}, {"due_ms", decimal(), false}, {"overdue", flag(), false}});

@@ -16,6 +16,7 @@
 //   's' || ...  coverage of standards and Chief Data Officers (coverage_rows.h)
 //   't' || ...  assets and products by owner and title (titled_view.h)
 //   'u' || ...  unused data (unused_rows.h)
+//   'w' || ...  contracts that are sold by the month (node/api/subscription_view.h)
 //
 // Invariants
 //  1. rows and cursor are written in one batch, so they always fit each other. That happens every few

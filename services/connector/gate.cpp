@@ -243,25 +243,32 @@ Result<Gate::Recipient> Gate::check_recipient(const Pass& pass) const {
   const node::Lock lock(mutex_);
   const Decision& decision = *pass.entry->decision;
   CIRCULA_TRY(Result<void>(decision.key));
-  const auto known = revocations_.find(pass.token.subject);
-  return Recipient{
-      known == revocations_.end() ? Revocations() : known->second,
+  Recipient recipient{
+      {{pass.token.subject, {}}},
       decision.is_system_key ? std::optional(crypto::to_hex(pass.token.key.view())) : std::nullopt};
+  for (const std::string& id : decision.subscription) {
+    if (ledger::parse_object_id(ledger::ObjectKind::kContract, id)) recipient.revoked[id];
+  }
+  for (auto& [id, revoked] : recipient.revoked) {
+    if (const auto known = revocations_.find(id); known != revocations_.end()) revoked = known->second;
+  }
+  return recipient;
 }
 
 Result<Gate::Recipient> Gate::revoke(const Pass& pass) {
   const node::Lock saving(saving_mutex_);
-  const std::string& subject = pass.token.subject;
   CIRCULA_TRY(auto recipient, check_recipient(pass));
   const std::string signer = recipient.only_signer.value_or("");
-  if (recipient.revoked.before_s(signer) >= pass.token.before_s) return recipient;
-  const auto saved =
-      site_.store.save_revocation(signer.empty() ? subject : subject + "." + signer, pass.token.before_s);
-  site_.problems.report("revocations", ProblemKind::kDamagedStore, subject, saved);
-  if (!saved) return error(Code::E_UNAVAILABLE, "the connector cannot store the revocation");
-  recipient.revoked[signer] = pass.token.before_s;
-  const node::Lock lock(mutex_);
-  revocations_[subject] = recipient.revoked;
+  for (auto& [subject, revoked] : recipient.revoked) {
+    if (revoked.before_s(signer) >= pass.token.before_s) continue;
+    const auto saved =
+        site_.store.save_revocation(signer.empty() ? subject : subject + "." + signer, pass.token.before_s);
+    site_.problems.report("revocations", ProblemKind::kDamagedStore, subject, saved);
+    if (!saved) return error(Code::E_UNAVAILABLE, "the connector cannot store the revocation");
+    revoked[signer] = pass.token.before_s;
+    const node::Lock lock(mutex_);
+    revocations_[subject] = revoked;
+  }
   return recipient;
 }
 

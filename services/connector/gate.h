@@ -41,7 +41,8 @@ class Gate {
   // The current decision, if it allows `way` now.
   [[nodiscard]] Result<DecisionPtr> check(const Pass& pass, Way way);
   struct Recipient {
-    Revocations revoked;
+    std::map<std::string, Revocations>
+        revoked;  // for the token's deal, and the other contracts of its subscription
     std::optional<std::string> only_signer;  // a system key, which affects only its own tokens
   };
   // For the management of tokens, which only restricts, and so works during a freeze or an outage.

@@ -32,17 +32,37 @@ bool is_proven_milestone(const Deal& deal, std::uint32_t n, Seconds now_s) {
          ledger::month_around(now_s).contains(milestone->due_s());
 }
 
-Result<Permission> proven_permission(const Decision& decision, api::Permission reported, bool is_in_terms,
-                                     Seconds key_end_s) {
+std::vector<std::uint32_t> proven_milestones(const Deal& deal, const std::vector<std::uint64_t>& reported,
+                                             Seconds now_s) {
+  std::vector<std::uint32_t> proven;
+  for (const std::uint64_t n : reported) {
+    if (is_proven_milestone(deal, static_cast<std::uint32_t>(n), now_s))
+      proven.push_back(static_cast<std::uint32_t>(n));
+  }
+  return proven;
+}
+
+Result<Permission> proven_permission(const Decision& decision, api::Permission reported,
+                                     bool (*is_in_terms)(const Deal&), Seconds key_end_s) {
   CIRCULA_TRY(check_allowed(reported));
   const Deal& deal = *decision.deal;
-  Permission permission{std::clamp<Seconds>(std::min(reported.end_s(), key_end_s), 0, deal.end_s)};
-  for (const auto& n : reported.milestones()) {
-    if (is_proven_milestone(deal, static_cast<std::uint32_t>(n), decision.time_s))
-      permission.milestones.push_back(static_cast<std::uint32_t>(n));
+  const Seconds end_s = std::max<Seconds>(std::min(reported.end_s(), key_end_s), 0);
+  Permission permission{std::min(end_s, deal.end_s)};
+  if (is_in_terms(deal) && decision.time_s < deal.end_s)
+    permission.milestones = proven_milestones(deal, reported.milestones(), decision.time_s);
+  if (const auto& renewal = decision.renewal;
+      renewal && renewal->id == reported.renewal().contract() && is_in_terms(*renewal)) {
+    auto milestones = proven_milestones(*renewal, reported.renewal().milestones(), decision.time_s);
+    if (!milestones.empty()) {
+      permission.end_s = std::min(end_s, renewal->end_s);
+      permission.renewal = {{}, renewal->version, std::move(milestones)};
+    }
   }
+  // Without the renewal's proof, the updates are only those of the contract's own periods.
+  if (permission.renewal || !reported.has_renewal()) permission.updates_end_s = reported.updates_end_s();
+  if (permission.renewal) return permission;
   const auto* first = deal.milestone(1);
-  if (!is_in_terms || !deal.is_running || (first != nullptr && permission.milestones.empty()))
+  if (!is_in_terms(deal) || !deal.is_running || (first != nullptr && permission.milestones.empty()))
     return unproven_entitlement();
   if (first == nullptr || !ledger::is_metered(*first)) return permission;
   permission.end_s = std::min(permission.end_s, ledger::month_around(decision.time_s).to);
@@ -91,6 +111,38 @@ Result<void> Judge::identify(const Question& question, api::Entitlement entitlem
   return decision.deal ? Result<void>() : unproven_entitlement();
 }
 
+void Judge::prove_renewal(const Question& question, api::Entitlement entitlement, bool may_prove,
+                          Decision& decision) {
+  // A node that is rebuilding its views reports no subscription.
+  if (question.previous) decision.subscription = question.previous->subscription;
+  if (entitlement.has_subscription()) decision.subscription = entitlement.subscription().contracts();
+  const auto reported =
+      (entitlement.files().has_renewal() ? entitlement.files() : entitlement.api()).renewal();
+  const std::string id = reported.contract();
+  if (id.empty()) return;
+  if (question.previous && question.previous->renewal && question.previous->renewal->id == id)
+    decision.renewal = question.previous->renewal;
+  if (decision.renewal && (!may_prove || decision.renewal->version >= reported.version())) return;
+  auto proven = prove_deal(uplink_.client, id);
+  const auto sale_of = [](const Deal& one) {
+    return std::tie(one.provider, one.recipient, one.contract.listing(), one.title_version);
+  };
+  if (proven && (proven->milestone(1) == nullptr || sale_of(*proven) != sale_of(*decision.deal)))
+    proven = contradicted_node();
+  site_.problems.report("proofs", ProblemKind::kUnproven, id, proven);
+  if (proven) decision.renewal = std::make_shared<const Deal>(std::move(*proven));
+}
+
+Result<Readable> Judge::readable_under(const Deal& deal, const folders::Folder& folder,
+                                       std::span<const std::uint32_t> milestones, Seconds updates_end_s) {
+  if (milestones.empty()) return Readable();
+  CIRCULA_TRY(check_recorded_revisions(deal, folder.chain));
+  CIRCULA_TRY(const bool is_subscription, site_.subscriptions.includes(uplink_.client, deal, folder));
+  const Readable readable = readable_revisions(deal, folder.chain, milestones, is_subscription);
+  const std::uint32_t last = last_renewed_revision(deal, folder.chain, updates_end_s);
+  return readable.newest != 0 && last > readable.newest ? Readable{readable.first, last} : readable;
+}
+
 Result<void> Judge::offer_folder(api::Entitlement entitlement, Decision& decision) {
   const Deal& deal = *decision.deal;
   folders::FolderStore& store = site_.folders.of(deal.provider);
@@ -100,9 +152,15 @@ Result<void> Judge::offer_folder(api::Entitlement entitlement, Decision& decisio
                                        : store.folder({decision.title, version}));
   Readable readable{folder->chain.first(), folder->chain.newest()};
   if (is_contract) {
-    CIRCULA_TRY(check_recorded_revisions(deal, folder->chain));
-    CIRCULA_TRY(const bool is_subscription, site_.subscriptions.includes(uplink_.client, deal, *folder));
-    readable = readable_revisions(deal, folder->chain, decision.files->milestones, is_subscription);
+    const Permission& files = *decision.files;
+    CIRCULA_TRY(readable,
+                readable_under(deal, *folder, files.milestones, files.renewal ? 0 : files.updates_end_s));
+    if (files.renewal && folder->id.version != 0) {
+      CIRCULA_TRY(const Readable renewed,
+                  readable_under(*decision.renewal, *folder, files.renewal->milestones, files.updates_end_s));
+      if (renewed.newest > readable.newest)
+        readable = {readable.newest != 0 ? readable.first : renewed.first, renewed.newest};
+    }
   }
   if (readable.newest != 0) decision.folder = {&store, std::move(folder), std::move(readable)};
   return {};
@@ -162,14 +220,17 @@ Result<std::vector<DecisionPtr>> Judge::decide(std::span<const Question> questio
     decision.time_s = std::min(static_cast<Seconds>(answer.time_ms() / 1000), ledger::kTimeMax);
     decision.is_scripted = answer.clock() == "scripted" && site_.home.settings.clock == "scripted";
     decision.title = entitlement.title();
-    decision.key = identify(questions[at], entitlement, key, node::mono_ms() < prove_until_ms, decision);
+    const bool may_prove = node::mono_ms() < prove_until_ms;
+    decision.key = identify(questions[at], entitlement, key, may_prove, decision);
     const auto title = ledger::parse_object_name(decision.title);
     if (decision.key && (!title || title->id != decision.deal->title)) decision.key = unproven_entitlement();
     if (decision.key) {
       const Seconds key_end_s = key.end_s();
-      decision.files =
-          proven_permission(decision, entitlement.files(), decision.deal->allows_files(), key_end_s);
-      decision.api = proven_permission(decision, entitlement.api(), decision.deal->allows_api, key_end_s);
+      prove_renewal(questions[at], entitlement, may_prove, decision);
+      decision.files = proven_permission(
+          decision, entitlement.files(), [](const Deal& deal) { return deal.allows_files(); }, key_end_s);
+      decision.api = proven_permission(
+          decision, entitlement.api(), [](const Deal& deal) { return deal.allows_api; }, key_end_s);
       if (decision.api && decision.deal->provider != site_.oid()) decision.api = foreign_token();
     } else {
       decision.files = decision.api = decision.key.error();

@@ -1,5 +1,5 @@
 // Turns a node's entitlements into decisions. The node's word suffices to refuse, but never to admit: the parties,
-// the title, the end and each milestone's delivery must also be proven.
+// the title, the licence's end and each milestone's delivery must also be proven.
 //
 // Thread rule: one thread for each judge.
 #pragma once
@@ -34,12 +34,14 @@ struct OfferedFolder {
 };
 
 struct Decision {
-  std::uint64_t asked_ms = 0;        // by the monotonic clock
-  ledger::Seconds time_s = 0;        // the node's
-  bool is_scripted = false;          // then `time_s` is the only clock
-  std::shared_ptr<const Deal> deal;  // null unless the key is proven to be its recipient's
-  Result<void> key;                  // whether the key can act for the recipient now
-  bool is_system_key = true;         // which can revoke only its own tokens
+  std::uint64_t asked_ms = 0;             // by the monotonic clock
+  ledger::Seconds time_s = 0;             // the node's
+  bool is_scripted = false;               // then `time_s` is the only clock
+  std::shared_ptr<const Deal> deal;       // null unless the key is proven to be its recipient's
+  std::shared_ptr<const Deal> renewal;    // the later contract that extends it, if that is proven
+  std::vector<std::string> subscription;  // the ids of all its contracts, by the node's word
+  Result<void> key;                       // whether the key can act for the recipient now
+  bool is_system_key = true;              // which can revoke only its own tokens
   std::string title;
   Result<ledger::Permission> files, api;
   std::vector<OfferedFile> offered;
@@ -66,7 +68,12 @@ class Judge {
  private:
   [[nodiscard]] Result<void> identify(const Question& question, api::Entitlement entitlement,
                                       api::EntitlementsKeysItem key, bool may_prove, Decision& decision);
+  void prove_renewal(const Question& question, api::Entitlement entitlement, bool may_prove,
+                     Decision& decision);
   [[nodiscard]] Result<void> offer_files(api::Entitlement entitlement, Decision& decision);
+  [[nodiscard]] Result<Readable> readable_under(const Deal& deal, const folders::Folder& folder,
+                                                std::span<const std::uint32_t> milestones,
+                                                ledger::Seconds updates_end_s);
   [[nodiscard]] Result<void> offer_folder(api::Entitlement entitlement, Decision& decision);
   [[nodiscard]] Result<const Publications*> published_for(const std::string& id);
 

@@ -81,6 +81,8 @@ std::vector<node::Route> Routes::table() {
        visiting(&Routes::list_missing)},
       {Method::get, "/v1/served/{seller}/{contract}/{product}/{digest}", Visibility::public_,
        "Confirm that a delivered file can still be downloaded", visiting(&Routes::confirm_served)},
+      {Method::get, "/v1/served/{seller}/{product}/{version}", Visibility::public_,
+       "Confirm that a product's subscriptions can be renewed", visiting(&Routes::confirm_renewals)},
       {Method::get,
        "/v1/authorize",
        Visibility::operator_,
@@ -258,6 +260,14 @@ Result<Response> Routes::confirm_served(const Request& request) {
   return error(Code::E_NOT_FOUND, "the file is not published");
 }
 
+Result<Response> Routes::confirm_renewals(const Request& request) {
+  if (request.params.at("seller") != site_.oid() ||
+      site_.config.api_for(request.params.at("product")) == nullptr) {
+    CIRCULA_TRY(last_update(request));
+  }
+  return Response::text(204, "");
+}
+
 Result<Response> Routes::list_missing(const Request& /*request*/) {
   return json_response(site_.missing.view());
 }
@@ -285,9 +295,12 @@ Result<Response> Routes::keys_after(node::Method method, const std::string& id, 
   CIRCULA_TRY(const auto recipient, gate_.check_recipient(pass));
   NamedKeys& keys = site_.named_keys;
   Result<void> changed;
-  if (method == node::Method::post) changed = keys.add(token, recipient.revoked);
-  if (method == node::Method::delete_)
-    changed = keys.revoke(token.subject, id, recipient.only_signer, recipient.revoked);
+  if (method == node::Method::post) changed = keys.add(token, recipient.revoked.at(token.subject));
+  for (const auto& [deal, revoked] : recipient.revoked) {
+    if (method != node::Method::delete_) break;
+    changed = keys.revoke(deal, id, recipient.only_signer, revoked);
+    if (changed || changed.error().code != Code::E_NOT_FOUND) break;
+  }
   constexpr Code kCallersFaults[] = {Code::E_SESSION, Code::E_LIMIT, Code::E_NOT_FOUND, Code::E_ROLE};
   if (!changed && std::ranges::count(kCallersFaults, changed.error().code) != 0) return changed.error();
   if (method != node::Method::get)
@@ -295,7 +308,10 @@ Result<Response> Routes::keys_after(node::Method method, const std::string& id, 
   if (!changed) return error(Code::E_UNAVAILABLE, "the connector cannot store the change");
   // The holder of one API key must not learn of the others.
   if (method == node::Method::post) return json_response({{"id", token.id}});
-  return json_response({{"keys", keys.usable(token.subject, recipient.revoked)}});
+  boost::json::array usable;
+  for (const auto& [deal, revoked] : recipient.revoked)
+    std::ranges::move(keys.usable(deal, revoked), std::back_inserter(usable));
+  return json_response({{"keys", std::move(usable)}});
 }
 
 void Routes::manage_keys(const Request& request, const Gate::Pass& pass, const Answered& done) {
@@ -307,7 +323,8 @@ void Routes::revoke(const Request& /*request*/, const Gate::Pass& pass, const An
   revoker_.post([this, pass, done] {
     const auto recipient = gate_.revoke(pass);
     if (!recipient) return done(recipient.error());
-    const Seconds before_s = recipient->revoked.before_s(recipient->only_signer.value_or(""));
+    const Seconds before_s =
+        recipient->revoked.at(pass.token.subject).before_s(recipient->only_signer.value_or(""));
     done(json_response({{"subject", pass.token.subject},
                         {"before_s", std::to_string(before_s)},
                         {"own_only", recipient->only_signer.has_value()}}));

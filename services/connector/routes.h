@@ -36,6 +36,7 @@ class Routes {
   [[nodiscard]] Result<node::Response> keys_after(node::Method method, const std::string& id,
                                                   const Gate::Pass& pass);
   [[nodiscard]] Result<node::Response> confirm_served(const node::Request& request);
+  [[nodiscard]] Result<node::Response> confirm_renewals(const node::Request& request);
   [[nodiscard]] Result<node::Response> list_missing(const node::Request& request);
   [[nodiscard]] Result<node::Response> last_update(const node::Request& request);
   [[nodiscard]] Result<boost::json::array> files_of(const Gate::Pass& pass);

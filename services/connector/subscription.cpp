@@ -92,6 +92,16 @@ std::uint32_t last_revision_of_period(const Deal& deal, const folders::Chain& ch
   return last > covered ? last : 0;
 }
 
+std::uint32_t last_renewed_revision(const Deal& deal, const folders::Chain& chain, ledger::Seconds end_s) {
+  if (end_s == 0 || deal.delivered_file(1) == nullptr) return 0;
+  for (std::uint32_t n = 1; const proto::MilestoneState* milestone = deal.milestone(n); ++n) {
+    const bool awaits_start = n > 1 && milestone->status() < proto::CONTRACT_STATUS_DELIVERING &&
+                              last_revision_of_period(deal, chain, n) != 0;
+    if (awaits_start || awaits_redelivery(*milestone) || milestone->suspended()) return 0;
+  }
+  return chain.served_up_to(chain.last_before(end_s));
+}
+
 PeriodStep next_period_step(const Deal& deal, const folders::Chain& chain, std::uint32_t n,
                             ledger::Seconds now_s) {
   const proto::MilestoneState& milestone = *deal.milestone(n);

@@ -34,6 +34,11 @@ class Subscriptions {
 [[nodiscard]] std::uint32_t last_revision_of_period(const Deal& deal, const folders::Chain& chain,
                                                     std::uint32_t n);
 
+// A renewal is paid beyond its last period. Returns the last revision before `end_s`, or 0 while a milestone is rejected
+// or suspended, or a funded period's revisions await its start.
+[[nodiscard]] std::uint32_t last_renewed_revision(const Deal& deal, const folders::Chain& chain,
+                                                  ledger::Seconds end_s);
+
 struct PeriodStep {
   enum class Action : std::uint8_t { kWait, kAwaitRevision, kStart, kComplete };
   Action action = Action::kWait;

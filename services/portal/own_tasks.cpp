@@ -17,6 +17,7 @@ namespace circula::cli::portal {
 namespace {
 
 constexpr std::int64_t kAskedTimeMs = 30 * kDayMs, kAskedMax = 100;
+constexpr std::int64_t kDismissedTimeMs = 30 * kDayMs, kDismissedMax = 1000;
 constexpr std::string_view kAskedActions[] = {"upload_document", "credit_transfer", "repair_connector",
                                               "upload_files"};
 
@@ -220,6 +221,22 @@ Answer ask_for_action(const Call& call) {
   });
 }
 
+// A subscription can be renewed for 30 days, so older rows have no task left.
+Answer dismiss_renewal(const Call& call) {
+  CIRCULA_TRY(const auto body, call.body({"contract"}));
+  CIRCULA_TRY(const auto contract, text_of(body, "contract", 64));
+  CIRCULA_TRY(ledger::parse_object_id(ledger::ObjectKind::kContract, contract));
+  return call.site.store.write([&](Sql& sql) -> Answer {
+    const std::string& buyer = call.caller.oid;
+    sql.run("DELETE FROM dismissed WHERE buyer = ? AND since_ms <= ?", buyer, now_ms() - kDismissedTimeMs);
+    if (sql.number("SELECT count(*) FROM dismissed WHERE buyer = ?", buyer) >= kDismissedMax)
+      return error(Code::E_LIMIT, UserMessage("an organisation can make at most {} such requests in 30 days",
+                                              kDismissedMax));
+    sql.run("INSERT OR REPLACE INTO dismissed VALUES (?, ?, ?)", buyer, contract, now_ms());
+    return json_response({}, 201);
+  });
+}
+
 // False once the purchase order has ended or has its contract.
 Result<bool> add_order_facts(Site& site, OwnTask& offer) {
   const auto answer = site.nodes.get_or_recent("/v1/subjects/order/" + offer.id);
@@ -292,6 +309,11 @@ Answer list_own_tasks(const Call& call) {
                                            {"tasks", boost::json::array{task}}});
   }
   boost::json::object answer{{"subjects", std::move(subjects)}};
+  CIRCULA_TRY(call.site.store.read([&](Sql& sql) -> Result<void> {
+    answer["dismissed"] =
+        boost::json::value_from(sql.texts("SELECT contract FROM dismissed WHERE buyer = ?", call.caller.oid));
+    return {};
+  }));
   put_time(answer, "time", now_ms());
   return json_response(answer);
 }
@@ -331,7 +353,8 @@ Result<void> announce_late_tasks(Site& site, const std::string& oid) {
 
 std::vector<PortalRoute> own_task_routes() {
   return {{node::Method::get, "/v1/tasks", Need::kMember, &list_own_tasks},
-          {node::Method::post, "/v1/tasks", Need::kWriter, &ask_for_action}};
+          {node::Method::post, "/v1/tasks", Need::kWriter, &ask_for_action},
+          {node::Method::post, "/v1/dismissals", Need::kWriter, &dismiss_renewal}};
 }
 
 }  // namespace circula::cli::portal

@@ -106,6 +106,10 @@ CREATE TRIGGER IF NOT EXISTS message_erased AFTER UPDATE OF text ON messages WHE
   DELETE FROM refund_requests WHERE thread = new.thread AND seq = new.seq;
 END;
 
+-- The contracts whose buyer wants no reminder to renew.
+CREATE TABLE IF NOT EXISTS dismissed (
+  buyer TEXT, contract TEXT, since_ms INTEGER NOT NULL, PRIMARY KEY (buyer, contract)) STRICT, WITHOUT ROWID;
+
 -- Notices that were part of a refused message. Each is now sent alone.
 CREATE TABLE IF NOT EXISTS refused_notices (
   id INTEGER PRIMARY KEY REFERENCES notices ON DELETE CASCADE,

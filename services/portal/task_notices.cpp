@@ -117,6 +117,10 @@ class Announcement {
 
   void tell_actor(api::Task task, const std::string& actor, std::int64_t start_ms) {
     concerned_.insert(actor);
+    if (task.action() == "renew" &&
+        sql_.number("SELECT count(*) FROM dismissed WHERE buyer = ? AND contract = ?", actor,
+                    api::TaskSubject(subject_.label).id()) != 0)
+      return;
     const auto due_ms = static_cast<std::int64_t>(task.due_ms()),
                late_ms = static_cast<std::int64_t>(task.late_from_ms());
     const auto seen = earlier_.find({task_name(task), actor});

@@ -194,12 +194,12 @@ void FakeBackend::status_of(const Digest& id, std::function<void(EnvelopeStatus)
   done(status);
 }
 
-ledger::Result<std::vector<ledger::DryRun>> FakeBackend::dry_run(const ledger::Envelope& envelope,
-                                                                 bool explains) const {
+ledger::Result<std::vector<ledger::DryRun>> FakeBackend::dry_run(
+    const ledger::Envelope& envelope, bool explains, const ledger::MonthlyContracts& monthly) const {
   ++dry_runs_begun;
   blocks_dry_runs.wait(true);
   const std::lock_guard lock(mutex_);
-  return chain_.ledger().dry_run(envelope.records(), chain_.time_ms(), {}, explains);
+  return chain_.ledger().dry_run(envelope.records(), chain_.time_ms(), {}, explains, monthly);
 }
 
 std::size_t FakeBackend::blocks_read() const {

@@ -13,14 +13,16 @@ from services import Feed
 
 FILE_PRICE_MINOR, CALL_PRICE_MINOR, MONTHLY_BUDGET_MINOR, VENDOR_PERCENT = 100_00, 10, 300_00, 30
 MONTH_PRICE_MINOR = 50_00  # of a folder
+REFUND_MINOR, PAYOUT_MINOR = 40_00, 25_00
 
 
 class Books:
     def __init__(self) -> None:
-        self.deposits_minor: Counter[str] = Counter()  # by buyer
+        self.deposits_minor: Counter[str] = Counter()  # by member, less its payouts
         self.buyers: dict[str, str] = {}  # by contract
         self.sellers: dict[str, str] = {}  # by contract, for folders
         self.subscribed: set[tuple[str, int]] = set()  # the milestones of these contracts
+        self.refunded: set[tuple[str, int]] = set()
         self.paid: set[str] = set()  # contracts for a file
         self.received: set[str] = set()
         self.calls: Counter[tuple[str, int]] = Counter()  # successful ones, by contract and milestone
@@ -61,6 +63,7 @@ class Books:
         owed = {(contract, 1): FILE_PRICE_MINOR for contract in self.received}
         owed |= {month: calls * CALL_PRICE_MINOR for month, calls in self.calls.items() if month[1] < open_milestone}
         owed |= dict.fromkeys(self.subscribed, MONTH_PRICE_MINOR)
+        owed |= {milestone: owed[milestone] - REFUND_MINOR for milestone in self.refunded}
         sales = feed.database.rows("SELECT contract, milestone, sum(net_minor) FROM sales GROUP BY 1, 2")
         self.expect("settlements", {(sale["contract"], sale["milestone"]): sale["sum"] for sale in sales}, owed)
         balances = self.deposits_minor.copy()

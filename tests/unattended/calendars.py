@@ -1,6 +1,7 @@
 """The events of each form of the test. Each begins at 09:00 China time."""
 import billing
 import incidents
+import second_month
 from market import Market
 
 FOUNDING = "2025-09-01 09:00"
@@ -15,9 +16,11 @@ QUARTER = {
     "2025-10-06": incidents.mail_server_is_down,
     "2025-10-09": billing.exchange_settles_bills,
     "2025-10-13": incidents.leader_crashes,
+    "2025-10-15": second_month.seller_refunds,
     "2025-10-17": incidents.node_certificate_expires,
     "2025-10-21": incidents.log_is_lost,
     "2025-10-25": incidents.database_is_down,
+    "2025-10-27": second_month.vendor_withdraws,
     "2025-10-29": incidents.node_hangs,
     "2025-10-31": billing.month_ends,
     "2025-11-02": billing.seller_counts_by_hand,

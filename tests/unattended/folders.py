@@ -24,19 +24,50 @@ class DailyFolder:
         self.source.mkdir()
         self.readable: Tree = {}
         self.ends: list[datetime] = []  # of each period
+        self.paid_until: datetime | None = None
+        self.renewal = ""
 
     def subscribe(self) -> None:
         market = self.market
-        listing = market.list_product(self.seller, self.product, "--price", yuan(MONTH_PRICE_MINOR))
+        self.listing = listing = market.list_product(self.seller, self.product, "--price", yuan(MONTH_PRICE_MINOR))
         market.make_offer(self.seller, listing)
         purchase = self.buyer.run(f"buy {listing} --purpose research --months {MONTHS} -o", self.copy)
         market.books.expect("the snapshot arrives with the purchase", read_tree(self.copy), self.readable)
         self.contract = purchase["contract"]
-        market.books.buyers[self.contract], market.books.sellers[self.contract] = self.buyer.oid, self.seller.oid
-        market.books.subscribed |= {(self.contract, n) for n in range(1, MONTHS + 1)}
+        self.book(self.contract, MONTHS)
         periods = market.chain.fields(f"contract/{self.contract}")["milestones"][1:]
         self.ends = [datetime.fromtimestamp(int(period["due_s"]), clock.CHINA) - CURE for period in periods]
+        self.paid_until = self.ends[-1]
         self.catch_up()
+
+    def book(self, contract: str, months: int) -> None:
+        books = self.market.books
+        books.buyers[contract], books.sellers[contract] = self.buyer.oid, self.seller.oid
+        books.subscribed |= {(contract, n) for n in range(1, months + 1)}
+
+    def renew_if_reminded(self) -> None:
+        """For one month, which outlasts the test."""
+        if self.contract not in self.buyer.subjects_of_task("renew"):
+            return
+        self.market.books.tasks.add((self.buyer.mailbox, f"tasks/{self.contract}/renew"))
+        self.market.await_mail()
+        self.renewal = self.buyer.run(f"buy {self.listing} --purpose research --months 1 --again")["contract"]
+        self.book(self.renewal, 1)
+        self.paid_until = datetime.max.replace(tzinfo=clock.CHINA)
+
+    def cancel_in_second_period(self) -> None:
+        if len(self.ends) == MONTHS - 1 and clock.now() > self.ends[0] + CURE:
+            self.buyer.submit(f"contract terminate {self.contract}")
+            self.market.books.subscribed.remove((self.contract, MONTHS))
+            self.ends.pop()
+            self.paid_until = self.ends[-1]
+
+    def is_up_to_date(self) -> bool:
+        """After the end, the command fails, unless it still has a revision to fetch."""
+        done = self.buyer.attempt(f"download {self.contract} -o", self.copy)
+        has_ended = self.paid_until is not None and clock.now() >= self.paid_until
+        is_expected = "E_LICENCE_INACTIVE" in done.stdout + done.stderr if has_ended else done.returncode == 0
+        return is_expected and read_tree(self.copy) == self.readable
 
     def export(self, *options: str) -> None:
         """Adds the day's file, replaces another, and keeps the last 30 days."""
@@ -44,7 +75,7 @@ class DailyFolder:
             (self.source / f"{name}.csv").write_text(f"trips of {clock.day()}\n")
         (self.source / f"{clock.day(-30)}.csv").unlink(missing_ok=True)
         self.connector.publish(self.source, self.product, self.home, *options)
-        if not self.ends or clock.now() < self.ends[-1]:
+        if not self.paid_until or clock.now() < self.paid_until:
             self.readable = read_tree(self.source)
 
     def catch_up(self) -> None:
@@ -55,18 +86,17 @@ class DailyFolder:
                 f"the connector completes milestone {n} of {self.contract}",
                 lambda: market.status(self.contract, n) not in ("funded", "delivering"),
             )
-        wait_until(
-            f"the subscriber of {self.contract} has its newest revision",
-            lambda: self.buyer.run(f"download {self.contract} -o", self.copy) and read_tree(self.copy) == self.readable,
-        )
-        for n, milestone in enumerate(market.chain.fields(f"contract/{self.contract}")["milestones"], 1):
-            if milestone["status"] in ("delivered", "accepted") and int(milestone["accept_until_s"]) < now.timestamp():
-                settling = f"settle {self.contract} --milestone {n} --amount {yuan(MONTH_PRICE_MINOR)} --invoice"
-                self.seller.submit(settling, self.seller.file())
+        wait_until(f"the subscriber of {self.contract} has its newest revision", self.is_up_to_date)
+        for contract in filter(None, (self.contract, self.renewal)):
+            for n, one in enumerate(market.chain.fields(f"contract/{contract}")["milestones"], 1):
+                if one["status"] in ("delivered", "accepted") and int(one["accept_until_s"]) < now.timestamp():
+                    settling = f"settle {contract} --milestone {n} --amount {yuan(MONTH_PRICE_MINOR)} --invoice"
+                    self.seller.submit(settling, self.seller.file())
 
     def check(self) -> None:
         verified = self.buyer.run("verify", self.copy)
-        self.market.books.expect(f"the last revision of {self.contract} is recorded", verified["recorded"], True)
+        # A renewal's last weeks have no delivery that could record them.
+        self.market.books.expect(f"{self.contract} is recorded to its end", verified["recorded"], not self.renewal)
 
 
 class Folders:
@@ -98,9 +128,14 @@ class Folders:
     def catch_up(self) -> None:
         for folder in self.all:
             folder.catch_up()
+        own, hosted = self.all
+        own.renew_if_reminded()
+        hosted.cancel_in_second_period()
         wait_until("the host lists no problem", lambda: not self.host.problems())
         self.host.await_ready(self.host.url)
 
     def check(self) -> None:
+        own, hosted = self.all
+        own.market.books.expect("renewed, cancelled", (bool(own.renewal), len(hosted.ends)), (True, MONTHS - 2))
         for folder in self.all:
             folder.check()

@@ -18,16 +18,24 @@ class Party:
         self.run(f"org init --name {name} --oid {self.oid} --kind {kind} {options}")
         self.key = Key(self.home / "keys/officer.pem")
 
+    def attempt(self, words: str, *more: object) -> subprocess.CompletedProcess[str]:
+        command = [circula, *words.split(), *map(str, more), "--home", str(self.home), "--json", "--yes"]
+        return subprocess.run(command, cwd=self.home, capture_output=True, text=True, timeout=2 * PATIENCE)
+
     def run(self, words: str, *more: object) -> Any:
         """Returns the JSON output of a command, which must succeed and verify its receipts."""
-        command = [circula, *words.split(), *map(str, more), "--home", str(self.home), "--json", "--yes"]
-        done = subprocess.run(command, cwd=self.home, capture_output=True, text=True, timeout=2 * PATIENCE)
+        done = self.attempt(words, *more)
         is_good = done.returncode == 0 and '"verified":false' not in done.stdout
         assert is_good, f"{self.name}: {words}: exit {done.returncode}\n{done.stdout}{done.stderr}"
         return json.loads(done.stdout or "{}")
 
     def submit(self, words: str, *more: object) -> str:
         return self.run(f"submit {words}", *more, "--timeout", PATIENCE).get("id")
+
+    def subjects_of_task(self, action: str) -> list[str]:
+        """The ids on its own To do list."""
+        subjects = self.run("tasks")["subjects"]
+        return [one["id"] for one in subjects if any(task["action"] == action for task in one["tasks"])]
 
     def new_path(self, suffix: str) -> Path:
         return self.home / f"{os.urandom(6).hex()}{suffix}"

@@ -22,6 +22,7 @@ export type Subject<Fields> = Shape<"Subject"> & {
   /** At the ledger's time. Read it with `standingOf`, except a licence's. */
   readonly standing?: string;
   readonly deal?: Shape<"Deal">;
+  readonly subscription?: Shape<"Subscription">;
   readonly last: { readonly index: string; readonly height: string; readonly time_ms: string };
 };
 

@@ -39,6 +39,7 @@ const hasRow = ({ fields }: RelatedSubject<Terms>) => fields.status !== "contrac
 export const progressOf = (subject: RelatedSubject<Terms>, { tasks }: Pending) => ({
   status: standingOf(subject),
   netMinor: subject.deal?.net_minor ?? subject.fields.total_minor,
+  subscription: subject.subscription,
   tasks: tasks.get(subject.id) ?? [],
 });
 
@@ -109,11 +110,16 @@ export async function loadHeldOrders(oid: string, { exchange, currency }: Accoun
 
 /** Licences from contracts, and those that holders granted directly. */
 export function licenceSides(subjects: readonly RelatedSubject<AnyLicence>[], oid: string) {
-  const rows = subjects.map(({ id, fields, standing = "" }) => ({
+  const rows = subjects.map(({ id, fields, standing = "", subscription }) => ({
     ...fields,
     id,
     product: fields.product ?? fields.subject ?? "",
-    status: standing,
+    subscription,
+    // The licence of an API outlasts its paid months.
+    status:
+      subscription?.form === "api" && subscription.status === "ended" && standing === "active"
+        ? "expired"
+        : standing,
   }));
   return {
     held: rows.filter(({ licensee }) => licensee === oid),

@@ -1,5 +1,4 @@
 // Labels that the deal page shares with the lists of orders and licences.
-import type { Shape } from "circula";
 import { Badge } from "../components/Badge.tsx";
 import type { Tone } from "../components/tone.ts";
 import { UserText } from "../components/UserText.tsx";
@@ -9,7 +8,6 @@ import { addressOfTask } from "../ledger/deal/task_address.ts";
 import { taskName } from "../ledger/deal/words.ts";
 import { titleSubject, useName } from "../ledger/names.ts";
 import { wordFor } from "../ledger/words.ts";
-import { lastMoment } from "../time.ts";
 import type { DealTask } from "./tasks.ts";
 import { words } from "./words.ts";
 
@@ -65,11 +63,4 @@ export function NextTask({ of: tasks, reader }: { of: readonly DealTask[]; reade
       </div>
     </>
   );
-}
-
-/** Empty unless the deal is a subscription. */
-export function updatesRow(deal: Shape<"Deal"> | undefined) {
-  const say = words();
-  const text = deal?.has_updates ? say.updatesUntil(lastMoment(Number(deal.updates_end_ms))) : say.noUpdates;
-  return [say.updates, deal?.has_updates !== undefined && text] as const;
 }

@@ -8,6 +8,7 @@ import { wordFor } from "../ledger/words.ts";
 import { words } from "./list_words.ts";
 import type { LicenceRow, OrderRow } from "./lists.ts";
 import { DealStatus, NextTask, ProductName } from "./status.tsx";
+import { paidUntilText, type Subscription } from "./subscription.ts";
 import { words as dealWords } from "./words.ts";
 
 interface Props<Row> extends Pick<TableProps<Row>, "caption" | "rows" | "more" | "file" | "actions"> {
@@ -45,6 +46,17 @@ export const statusColumn = (): Column<{ status: string }> => ({
   csv: ({ status }) => wordFor(dealWords().statuses, status),
 });
 
+function paidUntilColumns(rows: readonly { subscription: Subscription | undefined }[]) {
+  type Row = (typeof rows)[number];
+  const lastMs = ({ subscription }: Row) =>
+    subscription?.paid_until_ms && Number(subscription.paid_until_ms) - 1;
+  const column: Column<Row> = {
+    ...dayColumn(dealWords().subscription.paidUntil, (row: Row) => lastMs(row) || undefined),
+    show: ({ subscription }) => subscription && paidUntilText(subscription),
+  };
+  return rows.some(({ subscription }) => subscription) ? [column] : [];
+}
+
 /** An order names its seller only after acceptance, but usually just one holder can accept it. */
 const soleActor = ({ tasks: [task] }: OrderRow) => (task?.actors.length === 1 ? task.actors[0] : undefined);
 
@@ -74,6 +86,7 @@ export function OrderTable({ isSeller = false, reader, held, ...table }: OrderPr
     dealColumn(),
     { ...counterparty, show: (row) => counterparty.show(row) || words().notAccepted, isMinor: !isSeller },
     statusColumn(),
+    ...paidUntilColumns(table.rows),
     { title: say.next, show: ({ tasks }) => <NextTask of={tasks} reader={reader} /> },
     { ...dateColumn(words().updated, (row) => row.updatedMs), isMinor: true },
     amountColumn(held ? words().held : say.net, (row) => held?.get(row.subject) ?? row.netMinor),
@@ -96,6 +109,7 @@ export function LicenceTable({ isSeller = false, ...table }: Props<LicenceRow>) 
       isMinor: true,
     },
     statusColumn(),
+    ...paidUntilColumns(table.rows),
     dayColumn(dealWords().validUntil, ({ terms }) =>
       Number(terms?.to_s) ? Number(terms?.to_s) * 1000 - 1 : undefined,
     ),

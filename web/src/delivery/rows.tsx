@@ -9,11 +9,12 @@ export interface PanelProps {
   readonly proven: string | undefined;
 }
 
-export function accessRows({ files, api }: Shape<"Entitlement">) {
+export function accessRows({ files, api, subscription }: Shape<"Entitlement">) {
   const say = words();
   const endS = Math.max(Number(files.end_s ?? 0), Number(api.end_s ?? 0));
   return [
-    [say.until, endS > 0 && lastValid(String(endS))],
+    // An API's access advances with each delivered month, up to the date until which it is paid.
+    [say.until, endS > 0 && subscription?.form !== "api" && lastValid(String(endS))],
     [say.calls, api.units_max && say.callsOf(count(api.units ?? 0), count(api.units_max))],
   ] as const;
 }

@@ -29,6 +29,7 @@ export function PaymentSummary({ of: payment, state, nowMs }: Props) {
     firstMonth,
     milestones = [],
     forum,
+    term,
   } = payment;
   const { acts, modes, purposes, territory, from_s, to_s, uses_max, retention_days } = payment.licence ?? {};
   const [say, deal] = [words().payment, dealWords()];
@@ -59,6 +60,20 @@ export function PaymentSummary({ of: payment, state, nowMs }: Props) {
           [
             deal.quantity,
             firstMonth ? say.months(quantity, month(firstMonth)) : quantity > 1 && count(quantity),
+          ],
+          [
+            say.paidUntil,
+            term?.until_s && (
+              <>
+                <strong>{lastValid(term.until_s)}</strong>
+                {term.renews_s && (
+                  <div class="quiet">
+                    {say.renews(lastValid(term.renews_s))}
+                    {!term.is_api && say.lastWeeks}
+                  </div>
+                )}
+              </>
+            ),
           ],
           [deal.purpose, <Purposes of={purposes} />],
           [deal.acts, acts?.map(choiceTitle).join(" · ")],

@@ -16,6 +16,12 @@ interface Terms {
   readonly forum?: string | undefined;
 }
 
+interface PaidTerm {
+  readonly is_api?: boolean;
+  readonly until_s?: string;
+  readonly renews_s?: string;
+}
+
 export interface Payment extends Terms {
   /** The listing or the order, which has the product's name. */
   readonly about: string;
@@ -27,6 +33,8 @@ export interface Payment extends Terms {
   /** Only for metered months, whose total is a budget. */
   readonly firstMonth?: string | undefined;
   readonly milestones?: readonly Shape<"Milestone">[] | undefined;
+  /** Of a subscription, according to the dry run. */
+  readonly term?: PaidTerm | undefined;
 }
 
 /** Amounts come from the signed bytes. A standing offer's terms are not in the record, so they come from the dry run. */
@@ -35,9 +43,8 @@ function purchaseIn({ draft: { records, oids }, forecast, state, context }: Revi
   const buy = record && bodyOf({ record }, "OfferedContract")?.buy;
   if (!buy?.listing || records.length > 1 || [...oids.values()].some((oid) => oid !== context.oid))
     return undefined;
-  const terms = forecast[0]?.consequences?.find(({ code }) => code === "purchase")?.values as
-    | Terms
-    | undefined;
+  const valuesOf = (name: string) => forecast[0]?.consequences?.find(({ code }) => code === name)?.values;
+  const terms = valuesOf("purchase") as Terms | undefined;
   const totalMinor = BigInt(buy.total_minor ?? 0);
   return {
     ...terms,
@@ -48,6 +55,7 @@ function purchaseIn({ draft: { records, oids }, forecast, state, context }: Revi
     currency: currencyIn(state, buy.listing) ?? "",
     quantity: buy.quantity,
     firstMonth: buy.first_month,
+    term: valuesOf("paid_until"),
   };
 }
 

@@ -142,6 +142,10 @@ export const words = inBothLanguages(
       effect:
         "The exchange holds the money until you accept the delivery. Once delivery starts, you cannot take it back yourself.",
       now: "Paid now",
+      paidUntil: "Paid until",
+      renews: (day: string) =>
+        `This renews your subscription after ${day}. Your API keys and downloads continue.`,
+      lastWeeks: " Its last weeks have no delivery of their own, so you cannot reject them.",
       budget: "Budget",
       until: (day: string) => `Not exclusive, until ${day}`,
       by: (day: string) => `By ${day}`,
@@ -259,6 +263,9 @@ export const words = inBothLanguages(
       pay: "确认付款",
       effect: "款项由数据交易机构保管，验收后支付给卖方。交付开始后，您不能自行取回。",
       now: "本次支付",
+      paidUntil: "付费至",
+      renews: (day) => `本次续订自${day}之后起算，API 密钥和下载可继续使用。`,
+      lastWeeks: "最后数周没有单独的交付，因此不能拒收。",
       budget: "预算",
       until: (day) => `非独占许可，有效期至${day}`,
       by: (day) => `${day}前`,

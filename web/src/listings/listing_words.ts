@@ -107,6 +107,7 @@ export const words = inBothLanguages(
     newOrder: "New order",
     noPurpose: "To be agreed in the contract",
     quantity: (unit: string) => `Quantity (${unit})`,
+    dismissRenewal: "Do not renew, and stop the reminders",
     alreadyOrdered: (count: number) =>
       `You already have ${count === 1 ? "an order" : `${count} orders`} in progress for this product`,
     days: "Order valid for (days)",
@@ -238,6 +239,7 @@ export const words = inBothLanguages(
     newOrder: "新建订单",
     noPurpose: "在合同中另行约定",
     quantity: (unit) => `数量（${unit}）`,
+    dismissRenewal: "不再续订，停止提醒",
     alreadyOrdered: (count) => `本产品已有 ${count} 笔进行中的订单`,
     days: "订单有效期（天）",
     daysHint: "期满仍未签署合同的，订单自动失效。",

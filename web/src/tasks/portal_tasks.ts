@@ -7,15 +7,19 @@ import { type Task, tasksIn } from "./task.ts";
 
 type Subject = TaskSubject<CommonFields & { readonly height?: string }>;
 
-/** Those that the organisation must do, and those that it waits for. Their times are moved to the ledger's clock. */
-export async function loadPortalTasks(oid: string, signal: AbortSignal): Promise<Task[]> {
+/** Those that the organisation must do, and those that it waits for. Their times are moved to the ledger's clock.
+ * `dismissed` has the contracts that it does not want to renew. */
+export async function loadPortalTasks(oid: string, signal: AbortSignal) {
   const answers = await Promise.all(
     (await portals()).map((portal) =>
-      askPortal<{ subjects: Subject[]; time_ms: string }>(portal, "/v1/tasks", { signal }),
+      askPortal<{ subjects: Subject[]; time_ms: string; dismissed?: string[] }>(portal, "/v1/tasks", {
+        signal,
+      }),
     ),
   );
   const all = answers.flatMap(({ subjects }) => subjects);
-  if (all.length === 0) return [];
+  const dismissed = answers.flatMap((answer) => answer.dismissed ?? []);
+  if (all.length === 0) return { tasks: [], dismissed };
   const [nowMs, reports] = await Promise.all([
     ledgerTime(signal),
     all.some(({ fields }) => fields.height) ? relatedAttestations(`org/${oid}`, signal) : [],
@@ -25,7 +29,7 @@ export async function loadPortalTasks(oid: string, signal: AbortSignal): Promise
     reports.some(
       (one) => id === `${attestedId(one)}.${one.fields.issuer}` && Number(one.last.height) > Number(height),
     );
-  return answers.flatMap(({ subjects, time_ms }) =>
+  const tasks: Task[] = answers.flatMap(({ subjects, time_ms }) =>
     tasksIn(
       subjects.filter((one) => !isAnswered(one)),
       oid,
@@ -34,4 +38,5 @@ export async function loadPortalTasks(oid: string, signal: AbortSignal): Promise
       return { ...task, next: { ...task.next, since_ms } };
     }),
   );
+  return { tasks, dismissed };
 }

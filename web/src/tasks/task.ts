@@ -67,12 +67,15 @@ export function toTask(subject: TaskSubject<TaskFields>, next: Next, reader: str
         : undefined) ??
       (fields.seize && fields.regulator) ??
       counterparty(subject, reader),
+    // A renewal costs today's price, which its review shows.
     amountMinor:
-      next.bill_minor ??
-      priced?.amount_minor ??
-      fields.total_minor ??
-      fields.secured_minor ??
-      fields.balance_minor,
+      next.action === "renew"
+        ? undefined
+        : (next.bill_minor ??
+          priced?.amount_minor ??
+          fields.total_minor ??
+          fields.secured_minor ??
+          fields.balance_minor),
     currency: fields.currency ?? currencyInId(subject.id) ?? "",
   };
 }

@@ -37,12 +37,13 @@ function useSources(who: Who, everyMs: number): Loaded<ToDoQueue> {
   const queue = useLoaded((signal) => loadQueue(oid, signal), [oid], options);
   const { value: hasCopied } = useLoaded((signal) => copySales(who, signal), [oid]);
   const portal = useLoaded((signal) => loadPortalTasks(oid, signal), [oid, hasCopied], options);
-  const others = portal.value?.filter(({ next }) => next.actors.includes(oid)) ?? [];
-  const awaited = portal.value?.filter(({ next }) => next.waiting.includes(oid)) ?? [];
+  const others = portal.value?.tasks.filter(({ next }) => next.actors.includes(oid)) ?? [];
+  const awaited = portal.value?.tasks.filter(({ next }) => next.waiting.includes(oid)) ?? [];
+  const isDismissed = ({ id, next }: Task) => next.action === "renew" && portal.value?.dismissed.includes(id);
   const value = queue.value && {
     ...queue.value,
     awaited,
-    toDo: [...queue.value.tasks.filter(isActionable), ...others],
+    toDo: [...queue.value.tasks.filter((task) => isActionable(task) && !isDismissed(task)), ...others],
   };
   useEffect(() => {
     if (!value) return;

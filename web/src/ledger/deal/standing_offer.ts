@@ -31,17 +31,14 @@ export function standardOffer(listed: Parameters<typeof offeredModes>[0]) {
   const subscribes = listed.ordered?.unit === "month" && !listed.isMetered;
   const { delivery_days, months_max } = standard.offer;
   const { cure_days } = standard.subscription;
-  // The licence covers the last update. Metered months can start with the next one.
+  // The licence covers the last update, and the months of an early renewal. Metered months can start with the next one.
   const shortest = listed.isMetered
     ? (months_max + 1) * longestMonthDays
     : (subscribes ? (months_max - 1) * longestMonthDays + cure_days : delivery_days) + 1;
   return {
     acts: standard.acts,
     modes,
-    licence_days: Math.max(
-      subscribes && modes.includes("api") ? paidMonthsDays : standard.licence_days,
-      shortest,
-    ),
+    licence_days: Math.max(subscribes ? paidMonthsDays : standard.licence_days, shortest),
     delivery_days,
     acceptance_days: standard.acceptance_days,
     cure_days,

@@ -12,7 +12,8 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { PriceNotice } from "../../deals/PriceNotice.tsx";
 import { NextAction, Progress } from "../../deals/Progress.tsx";
-import { DealStatus, isInProgress, ProductName, updatesRow } from "../../deals/status.tsx";
+import { DealStatus, isInProgress, ProductName } from "../../deals/status.tsx";
+import { paidUntilRow } from "../../deals/subscription.ts";
 import { words } from "../../deals/words.ts";
 import { GetData } from "../../delivery/GetData.tsx";
 import { DisputeCase, NotRejected } from "../../disputes/DisputeCase.tsx";
@@ -246,7 +247,7 @@ function Summary({
               <strong>{money(state.net_minor, terms.currency)}</strong>
             ),
           ],
-          updatesRow(state),
+          paidUntilRow(contract?.subscription),
           [say.product, <TitleName id={terms.product} />],
           [say.quantity, order && !metering && quantityText(order.fields.quantity, unit)],
           [say.purpose, order?.fields.purpose && <CodeLabel list="purposes" code={order.fields.purpose} />],

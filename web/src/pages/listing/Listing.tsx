@@ -30,6 +30,7 @@ import { loadListing, type ProductPage } from "./load.ts";
 import { OrderForm } from "./OrderForm.tsx";
 import { OtherOffers } from "./OtherOffers.tsx";
 import { Purchase } from "./Purchase.tsx";
+import { Renewal, type Renewed } from "./Renewal.tsx";
 import { Sample } from "./Sample.tsx";
 import { Seller } from "./Seller.tsx";
 import { Terms } from "./Terms.tsx";
@@ -41,7 +42,7 @@ const canOrder = ({ status, restriction, obstacle, lacksFiles }: ProductPage) =>
   status === "listed" && !restriction && !obstacle && !lacksFiles;
 
 /** The product page, at "…/order" its order form, and at "…/buy" a purchase under its standing offer. */
-export default function Listing({ path: [id = "", step], who }: PageProps) {
+export default function Listing({ path: [id = "", step], who, query }: PageProps) {
   const loaded = useLoaded((signal) => loadListing(id, who?.oid, signal), [id]);
   return (
     <Answer of={loaded}>
@@ -50,8 +51,12 @@ export default function Listing({ path: [id = "", step], who }: PageProps) {
         if (!(standing || step === "order") || !canOrder(page))
           return <Product page={page} reader={who?.oid} lacksOffer={step === "buy"} />;
         if (!who) return <SignInRequired />;
-        if (standing) return <Purchase {...{ page, standing }} buyer={who.oid} reload={loaded.again} />;
-        return <OrderForm page={page} buyer={who.oid} />;
+        if (!standing) return <OrderForm page={page} buyer={who.oid} />;
+        const purchase = (renewed?: Renewed) => (
+          <Purchase {...{ page, standing, renewed }} buyer={who.oid} reload={loaded.again} />
+        );
+        const earlier = query.get("renew");
+        return earlier ? <Renewal of={earlier}>{purchase}</Renewal> : purchase();
       }}
     </Answer>
   );

@@ -27,6 +27,7 @@ import { month } from "../../time.ts";
 import type { ProductPage } from "./load.ts";
 import { OpenOrders } from "./OpenOrders.tsx";
 import { purposeOptions } from "./OrderForm.tsx";
+import type { Renewed } from "./Renewal.tsx";
 
 /** The offer cannot be used, but the seller may still accept an order. */
 const callsForOrder = ({ code, field }: Refused) =>
@@ -39,10 +40,11 @@ interface Props {
   readonly page: ProductPage;
   readonly standing: Shape<"OfferState">;
   readonly buyer: string;
+  readonly renewed: Renewed | undefined;
   readonly reload: () => void;
 }
 
-export function Purchase({ page, standing, buyer, reload }: Props) {
+export function Purchase({ page, standing, buyer, renewed, reload }: Props) {
   const { id, offer, product, tariff, nowMs } = page;
   const { quantity_min: least = 1, quantity_max: most = 1, snapshot_months } = standing.terms ?? {};
   const say = words();
@@ -52,11 +54,12 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
     ([code]) => code && !(forbidsTraining && code === "model-training"),
   );
   const { query } = readAddress(location.hash);
-  const asked = query.get("quantity") ?? String(least);
+  const asked = query.get("quantity") ?? String(Math.min(Math.max(renewed?.quantity ?? least, least), most));
+  const purpose = query.get("purpose") ?? renewed?.purpose;
   const choosesQuantity = least < most || asked !== String(least);
   const months = [monthOf(nowMs), monthAfter(monthOf(nowMs), 1)] as const;
   const [typed, setTyped] = useState({
-    purpose: purposes.find(([code]) => purposes.length === 1 || code === query.get("purpose"))?.[0] ?? "",
+    purpose: purposes.find(([code]) => purposes.length === 1 || code === purpose)?.[0] ?? "",
     quantity: asked,
     budget: query.get("budget") ?? "",
     first: months.find((one) => one === query.get("first")) ?? months[0],
@@ -112,6 +115,7 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
         onAccepted={([created]) => {
           if (!created) return;
           forgetAwaited(buyer);
+          if (renewed?.isRunning) return location.replace(to("purchases"));
           justBought.add(objectText("contract", created));
           location.replace(to("deal", objectText("contract", created)));
         }}
@@ -122,7 +126,7 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
             buyer={buyer}
             at={offer}
             required={total}
-            next={to("listing", id, "buy", typed)}
+            next={to("listing", id, "buy", { ...Object.fromEntries(query), ...typed })}
             onCovered={() => setDeposits(deposits + 1)}
           />
         </div>
@@ -143,11 +147,13 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
           <Field
             label={tariff ? metering.months : say.quantity(unitName(product.unit))}
             hint={
-              endsWithPaidMonths(standing.terms ?? {})
-                ? say.paidMonths
-                : snapshot_months
-                  ? say.subscription(snapshot_months)
-                  : undefined
+              renewed?.isRunning
+                ? undefined
+                : endsWithPaidMonths(standing.terms ?? {})
+                  ? say.paidMonths
+                  : snapshot_months
+                    ? say.subscription(snapshot_months)
+                    : undefined
             }
             error={errorIf(!isInRange, say.inRange(count(least), count(most)))}
           >
@@ -186,7 +192,7 @@ export function Purchase({ page, standing, buyer, reload }: Props) {
           {prices[0] === prices[1] ? say.termsChanged : say.priceChanged(prices[0] ?? "", prices[1] ?? "")}
         </Banner>
       )}
-      <OpenOrders buyer={buyer} product={offer.product} />
+      {!renewed && <OpenOrders buyer={buyer} product={offer.product} />}
       {hasChoices && form}
       {isValid && typed === settled && review}
       {tariff && <TariffTable of={tariff} currency={offer.currency} />}

@@ -1,13 +1,15 @@
 import { Download, KeyRound, ReceiptText } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { to } from "../../address.ts";
-import { money } from "../../amount.ts";
+import { money, sum } from "../../amount.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { words } from "../../deals/purchase_words.ts";
-import { DealStatus, NextTask, ProductName, updatesRow } from "../../deals/status.tsx";
+import { RenewButton } from "../../deals/RenewButton.tsx";
+import { DealStatus, NextTask, ProductName } from "../../deals/status.tsx";
+import { paidUntilRow } from "../../deals/subscription.ts";
 import { GetData } from "../../delivery/GetData.tsx";
 import { justBought } from "../../delivery/just_bought.ts";
 import { accessRows } from "../../delivery/rows.tsx";
@@ -20,7 +22,8 @@ import { day } from "../../time.ts";
 import { loadAccess, type Purchase } from "./load.ts";
 
 export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: string }) {
-  const { id, licence, contract } = purchase;
+  const { id, licence, contract, contracts } = purchase;
+  const { subscription } = licence;
   const say = words();
   const { value, problem, again } = useLoaded((signal) => loadAccess(purchase, signal), [id]);
   const { entitlement, form } = value ?? {};
@@ -33,14 +36,12 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
   const modes = entitlement ? [entitlement.files, entitlement.api] : [];
   const isFrozen = modes.some(({ code }) => code === "E_FROZEN");
   const canDownload = entitlement?.files.milestones?.[0];
-  const sales =
-    contract?.milestones.flatMap(({ event, settled_minor }) =>
-      event && settled_minor !== "0" ? `event/${event}` : [],
-    ) ?? [];
-  const ownTasks =
-    contract?.tasks.filter(
-      ({ actors, optional, upcoming }) => actors.includes(reader) && !optional && !upcoming,
-    ) ?? [];
+  const sales = contracts
+    .flatMap(({ milestones }) => milestones)
+    .flatMap(({ event, settled_minor }) => (event && settled_minor !== "0" ? `event/${event}` : []));
+  const ownTasks = contracts
+    .flatMap(({ tasks }) => tasks)
+    .filter(({ actors, optional, upcoming }) => actors.includes(reader) && !optional && !upcoming);
   return (
     <article class="card stack">
       <div class="spread">
@@ -59,9 +60,11 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
             <Organisation oid={licence.licensor ?? ""} />
             {contract && [
               " · ",
-              say.boughtOn(day(`${contract.signed_at_s}000`)),
+              say.boughtOn(day(`${contracts[0]?.signed_at_s}000`)),
               " · ",
-              <span class="unbroken">{money(contract.netMinor, contract.currency)}</span>,
+              <span class="unbroken">
+                {money(sum(contracts.map(({ netMinor }) => BigInt(netMinor))), contract.currency)}
+              </span>,
             ]}
           </p>
         </div>
@@ -81,13 +84,15 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
               {say.invoices(sales.length)}
             </Button>
           )}
-          {contract?.listing && form && licence.status !== "upcoming" && (
-            <Button href={to("listing", contract.listing)}>
-              {form === "file" ? say.buyAgain : say.renew}
-            </Button>
-          )}
-          {contract && <CancelButton of={[{ id, deal: contract.deal }]} />}
-          {contract && <RefundButton of={{ id, deal: contract.deal }} />}
+          {contract?.listing &&
+            licence.status !== "upcoming" &&
+            (subscription ? (
+              <RenewButton listing={contract.listing} of={subscription} />
+            ) : (
+              <Button href={to("listing", contract.listing)}>{say.buyAgain}</Button>
+            ))}
+          <CancelButton of={contracts} />
+          {contract && <RefundButton of={contract} />}
         </div>
       </div>
       {problem && <Problem problem={problem} again={again} />}
@@ -95,7 +100,7 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
         <Facts
           isPaired
           rows={[
-            updatesRow(contract?.deal),
+            paidUntilRow(subscription),
             ...accessRows(entitlement),
             [say.nextStep, ownTasks[0] && <NextTask of={ownTasks} reader={reader} />],
           ]}

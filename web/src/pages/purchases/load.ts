@@ -10,35 +10,41 @@ import { subjectKey } from "../../ledger/subject_address.ts";
 
 export type Purchase = ReturnType<typeof purchasesOf>[number];
 export type PurchaseSubject = RelatedSubject<AnyLicence> & {
-  readonly contract?: RelatedSubject<Contract> | undefined;
+  /** Its own, or all those of its subscription. */
+  readonly contracts: readonly RelatedSubject<Contract>[];
 };
 
-/** The licences that the buyer holds, each with its contract unless a holder granted it directly. */
+/** The licences that the buyer holds, each with its contracts unless a holder granted it directly. */
 export async function withContracts(
   oid: string,
   licences: readonly RelatedSubject<AnyLicence>[],
   signal: AbortSignal,
 ): Promise<PurchaseSubject[]> {
   const held = licences.filter(({ fields }) => fields.licensee === oid);
-  const found = await subjectsWithIds<Contract>(
-    "contract",
-    held.flatMap(({ fields }) => fields.contract || []),
-    signal,
-  );
+  const idsOf = ({ fields: { contract }, subscription }: RelatedSubject<AnyLicence>) =>
+    subscription?.contracts ?? (contract ? [contract] : []);
+  const found = await subjectsWithIds<Contract>("contract", [...new Set(held.flatMap(idsOf))], signal);
   const contracts = new Map(found.map((one) => [one.id, one]));
-  return held.map((licence) => ({ ...licence, contract: contracts.get(licence.fields.contract ?? "") }));
+  return held.map((licence) => ({
+    ...licence,
+    contracts: idsOf(licence).flatMap((id) => contracts.get(id) ?? []),
+  }));
 }
 
+/** A subscription appears once, as its newest contract that has delivered. */
 export function purchasesOf(subjects: readonly PurchaseSubject[], pending: Pending) {
-  return licenceSides(subjects, pending.oid).held.map((licence, at) => {
+  return licenceSides(subjects, pending.oid).held.flatMap((licence, at) => {
     const id = licence.contract || licence.id;
-    const contract = subjects[at]?.contract;
-    return {
-      id,
-      licence,
-      contract: contract && { ...contract.fields, deal: contract.deal, ...progressOf(contract, pending) },
-      isCurrent: ["active", "upcoming"].includes(licence.status),
-    };
+    const contracts = (subjects[at]?.contracts ?? []).map((one) => ({
+      ...one.fields,
+      id: one.id,
+      deal: one.deal,
+      ...progressOf(one, pending),
+    }));
+    const contract =
+      contracts.findLast(({ milestones: [first] }) => Number(first?.delivered_at_s)) ?? contracts[0];
+    if (contract && contract.id !== id) return [];
+    return [{ id, licence, contract, contracts, isCurrent: ["active", "upcoming"].includes(licence.status) }];
   });
 }
 
