@@ -111,17 +111,19 @@ export async function prepare(
     }
     return {
       draft,
-      forecast: await Promise.all(forecast.map(asSubmitted)),
+      forecast: await Promise.all(forecast.map(asSubmitted(draft))),
       choices: choicesOf(chosen.flat(), demands.flat(), keys),
     };
   }
 }
 
 /** A dry run only reports a missing expectation, whereas the ledger refuses the record. */
-const asSubmitted = async (outcome: DryRun["records"][number]): Promise<typeof outcome> =>
-  isAccepted(outcome) && outcome.missing_expectation
-    ? { ...outcome, code: "E_CONFLICT", ...inOwnWords(words().unbound), effects: [], consequences: [] }
-    : { ...outcome, hazards: await hazardsOf(outcome) };
+const asSubmitted =
+  ({ chainId }: Draft) =>
+  async (outcome: DryRun["records"][number]): Promise<typeof outcome> =>
+    isAccepted(outcome) && outcome.missing_expectation
+      ? { ...outcome, code: "E_CONFLICT", ...inOwnWords(words().unbound), effects: [], consequences: [] }
+      : { ...outcome, hazards: await hazardsOf(outcome, chainId) };
 
 /** Predicts a draft from a file or the inbox. The node refuses this to a signer whom the rules do not require. */
 export async function check(draft: Draft, signal?: AbortSignal): Promise<Prepared> {
@@ -129,7 +131,7 @@ export async function check(draft: Draft, signal?: AbortSignal): Promise<Prepare
     if (fault.code === "E_NOT_PARTY" || fault.code === "E_LIMIT") return [];
     throw fault;
   });
-  return { draft, forecast: await Promise.all(forecast.map(asSubmitted)), choices: [] };
+  return { draft, forecast: await Promise.all(forecast.map(asSubmitted(draft))), choices: [] };
 }
 
 /**

@@ -47,12 +47,17 @@ describe.skipIf(!program || !chromiumPath)("renewal (needs CIRCULA_BIN)", { time
     advance("2026-06-09");
     mkdirSync(join(market.directory, "days"));
     market.write("days/monday.csv", "monday");
-    const sell = (data: string, title: string) =>
-      call(
-        "provider",
-        `sell ${data} --title ${title} --price 50.00 --per month --buy-now --exchange @exchange-a --with registrar,exchange-a --yes`,
-      );
-    const sales = { Days: sell("days", "Days"), Weather: sell("https://api.example.org/", "Weather") };
+    const asset = market.certify(market.submit("provider", "asset --title Trips --content policy.txt"));
+    const sell = (options: string) => {
+      const making = `product ${options} --unit month --input ${asset} --process policy.txt`;
+      const product = market.certify(market.submit("provider", making));
+      const terms = `--exchange @exchange-a --agreement ${market.agree(product)} --offer policy.txt --price 50.00`;
+      const listing = market.submit("provider exchange-a", `listing list ${product} ${terms}`);
+      market.submit("provider exchange-a", `listing offer ${listing}`);
+      return { product, listing };
+    };
+    const sales = { Days: sell("--title Days --kind dataset"), Weather: sell("--title Weather --kind api") };
+    market.cli("provider", `connector publish days --for ${sales.Days.product}`);
     const api = `[[apis]]\nfor = "${sales.Weather.product}"\nurl = "https://api.example.org/"\n`;
     connector = await startConnector(market, "provider", api);
     market.submit(
@@ -92,6 +97,10 @@ describe.skipIf(!program || !chromiumPath)("renewal (needs CIRCULA_BIN)", { time
   });
 
   test("two clicks from To do add the same months again, and the lists show one subscription", async () => {
+    advance("2026-07-10");
+    await expect
+      .poll(() => call("buyer", `show ${contracts.Weather}`).fields.milestones[1].status)
+      .toBe("delivered");
     advance("2026-07-31");
     await openPage(page, "#/tasks");
     await expect.poll(() => reminders().count()).toBe(2);

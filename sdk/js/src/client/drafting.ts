@@ -38,7 +38,9 @@ export async function draftRecord<T extends object>(
     if (!run) throw new LedgerError("E_FORMAT", "the dry run returned no result");
     const unmet = run.requirements.filter(({ met }) => !met);
     if (run.code === "E_OK" && unmet.length === 0) {
-      const hazard = (await hazardsOf(run)).find(({ name }) => !head.acceptHazards?.includes(name));
+      const hazard = (await hazardsOf(run, head.chainId)).find(
+        ({ name }) => !head.acceptHazards?.includes(name),
+      );
       if (hazard) throw new LedgerError("E_HAZARD", hazard.detail, hazard.name, hazard.message);
       return build(run.missing_expectation);
     }

@@ -45,7 +45,7 @@ export async function forecast(chainId: Uint8Array, all: readonly LedgerRecord[]
   const run = async (records: readonly LedgerRecord[]) => {
     progress("rehearsing", outcomes.length, all.length);
     for (const outcome of (await dryRun(thisNode(signal), { ...newDraft(chainId, []), records })).records) {
-      const [hazard] = await hazardsOf(outcome);
+      const [hazard] = await hazardsOf(outcome, chainId);
       outcomes.push(hazard ? { ...outcome, ...hazard, code: "E_HAZARD" } : outcome);
     }
   };

@@ -7,9 +7,8 @@ import { Button } from "../../components/Button.tsx";
 import { Facts } from "../../components/Facts.tsx";
 import { Problem } from "../../components/Problem.tsx";
 import { words } from "../../deals/purchase_words.ts";
-import { RenewButton } from "../../deals/RenewButton.tsx";
 import { DealStatus, NextTask, ProductName } from "../../deals/status.tsx";
-import { paidUntilRow } from "../../deals/subscription.ts";
+import { isRunning, paidUntilRow } from "../../deals/subscription.ts";
 import { GetData } from "../../delivery/GetData.tsx";
 import { justBought } from "../../delivery/just_bought.ts";
 import { accessRows } from "../../delivery/rows.tsx";
@@ -26,7 +25,7 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
   const { subscription } = licence;
   const say = words();
   const { value, problem, again } = useLoaded((signal) => loadAccess(purchase, signal), [id]);
-  const { entitlement, form } = value ?? {};
+  const { entitlement, form, isOnSale } = value ?? {};
   const [open, setOpen] = useState<"data" | "invoices">();
   const toggle = (part: typeof open) => () => setOpen(open === part ? undefined : part);
   const download = () => {
@@ -42,6 +41,9 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
   const ownTasks = contracts
     .flatMap(({ tasks }) => tasks)
     .filter(({ actors, optional, upcoming }) => actors.includes(reader) && !optional && !upcoming);
+  const renewal = subscription ? (["buy", { renew: subscription.contracts.at(-1) ?? id }] as const) : [];
+  const renewableFrom =
+    subscription?.renewable_from_ms && say.renewableFrom(day(subscription.renewable_from_ms));
   return (
     <article class="card stack">
       <div class="spread">
@@ -84,13 +86,11 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
               {say.invoices(sales.length)}
             </Button>
           )}
-          {contract?.listing &&
-            licence.status !== "upcoming" &&
-            (subscription ? (
-              <RenewButton listing={contract.listing} of={subscription} />
-            ) : (
-              <Button href={to("listing", contract.listing)}>{say.buyAgain}</Button>
-            ))}
+          {contract && isOnSale && licence.status !== "upcoming" && !subscription?.renewable_from_ms && (
+            <Button href={to("listing", contract.listing, ...renewal)}>
+              {!subscription ? say.buyAgain : isRunning(subscription) ? say.renew : say.subscribeAgain}
+            </Button>
+          )}
           <CancelButton of={contracts} />
           {contract && <RefundButton of={contract} />}
         </div>
@@ -101,6 +101,7 @@ export function PurchaseCard({ of: purchase, reader }: { of: Purchase; reader: s
           isPaired
           rows={[
             paidUntilRow(subscription),
+            [say.renewal, subscription && (isOnSale ? renewableFrom : say.notOnSale)],
             ...accessRows(entitlement),
             [say.nextStep, ownTasks[0] && <NextTask of={ownTasks} reader={reader} />],
           ]}

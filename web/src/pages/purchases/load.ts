@@ -5,7 +5,8 @@ import { licenceSides, type Pending, progressOf } from "../../deals/lists.ts";
 import type { Contract } from "../../ledger/deal/contract.ts";
 import type { AnyLicence } from "../../ledger/deal/licence.ts";
 import { isSubscription } from "../../ledger/deal/subscription.ts";
-import { ifReadable, subjectFields, subjectsWithIds } from "../../ledger/queries.ts";
+import { ifReadable, readSubject, subjectFields, subjectsWithIds } from "../../ledger/queries.ts";
+import { standingOf } from "../../ledger/standing.ts";
 import { subjectKey } from "../../ledger/subject_address.ts";
 
 export type Purchase = ReturnType<typeof purchasesOf>[number];
@@ -49,19 +50,24 @@ export function purchasesOf(subjects: readonly PurchaseSubject[], pending: Pendi
 }
 
 /** What the buyer can get now, and in which form. */
-export async function loadAccess({ id, licence }: Purchase, signal: AbortSignal) {
+export async function loadAccess({ id, licence, contract }: Purchase, signal: AbortSignal) {
   const { product, product_version, terms } = licence;
-  const [answer, version] = await Promise.all([
+  const [answer, version, listing] = await Promise.all([
     ask<Answer<"listEntitlements">>(`/v1/entitlements?of=${subjectKey(id)}`, { signal }),
     product_version
       ? ifReadable(
           subjectFields<Shape<"ProductVersionState">>(`product/${product}/${product_version}`, signal),
         )
       : undefined,
+    contract?.listing ? readSubject<{ status: string }>(`listing/${contract.listing}`, signal) : undefined,
   ]);
   const hasFiles = terms?.modes?.some((mode) => mode === "file" || mode === "report");
   const { unit, kind } = version?.description ?? {};
   const isApi = terms?.modes?.includes("api") && (!hasFiles || kind === "api");
   const form = isApi ? "api" : isSubscription(unit, terms?.modes) ? "subscription" : "file";
-  return { entitlement: answer?.entitlements[0], form } as const;
+  return {
+    entitlement: answer?.entitlements[0],
+    form,
+    isOnSale: listing && standingOf(listing) === "listed",
+  } as const;
 }
