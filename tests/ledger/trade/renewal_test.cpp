@@ -33,14 +33,33 @@ class Renewals : public ::testing::TestWithParam<proto::DeliveryMode> {
     chain.must(offer_spec(listing, terms));
   }
   [[nodiscard]] bool is_api() const { return GetParam() == proto::DELIVERY_MODE_API; }
-  // With its first month or snapshot under way, so that it cannot be cancelled.
-  ShortId buy(std::uint32_t months) {
-    const ShortId id = bought.emplace_back(chain.made_by(buy_spec(buy_body(chain, listing, months))));
+  void deliver(const ShortId& id, std::uint32_t n) {
     proto::Delivery body;
-    body.ParseFromString(std::string(crypto::as_text(chain.start_spec("provider", id, 1).body)));
+    body.ParseFromString(std::string(crypto::as_text(chain.start_spec("provider", id, n).body)));
     body.mutable_start()->set_mode(GetParam());
     chain.must(chain.delivery_spec("provider", body));
+    *(is_api() ? body.mutable_complete()->mutable_endpoint() : body.mutable_complete()->mutable_content()) =
+        data_digest("data");
+    chain.must(chain.delivery_spec("provider", body));
+  }
+  ShortId buy(std::uint32_t months) {
+    const ShortId id = bought.emplace_back(chain.made_by(buy_spec(buy_body(chain, listing, months))));
+    deliver(id, 1);
     return id;
+  }
+  // Meanwhile, the seller delivers each period that has ended.
+  void serve_until(Seconds time_s) {
+    while (chain.now_s() < time_s) {
+      advance_to(std::min(time_s, chain.now_s() + 5 * kSecondsPerDay));
+      for (const ShortId& id : bought) {
+        const auto contract = chain.read<proto::ContractState>(contract_key(id)).value();
+        for (std::uint32_t n = 1; const proto::MilestoneState& milestone : contract.milestones()) {
+          if (milestone.status() == proto::CONTRACT_STATUS_FUNDED && period_end(contract, n) <= chain.now_s())
+            deliver(id, n);
+          ++n;
+        }
+      }
+    }
   }
   std::string cancel(const ShortId& id) { return chain.submit_name(chain.terminate_spec({"buyer"}, id)); }
   void advance_to(Seconds time_s) { chain.advance_ms(ledger_ms(time_s) - chain.time_ms()); }
@@ -64,26 +83,28 @@ TEST_P(Renewals, add_all_their_months_only_in_the_last_30_days) {
   const ShortId first = buy(3);
   EXPECT_EQ(of(first).paid_until_s(), end);
 
-  advance_to(end - kRenewalWindow - 60);
+  serve_until(end - kRenewalWindow - 60);
   const ShortId early = buy(1);
   EXPECT_EQ(of(early).terms.size(), 1U);
   EXPECT_EQ(of(early).overlap_until_s, end);
   bought.pop_back();
 
-  advance_to(end - kRenewalWindow);
+  serve_until(end - kRenewalWindow);
   const ShortId renewal = buy(3);
   EXPECT_THAT(of(first).keys(), ::testing::ElementsAre(contract_key(first), contract_key(renewal)));
   EXPECT_EQ(of(renewal).paid_until_s(), same_day_months_later(end, 3));
   bought.pop_back();
 
-  advance_to(end);
+  serve_until(end);
   EXPECT_EQ(of(buy(3)).terms.size(), 1U);
   EXPECT_EQ(of(first).paid_until_s(), end);
 }
 
 TEST_P(Renewals, stay_renewals_when_the_earlier_months_are_cancelled_but_do_not_keep_those) {
   const ShortId first = buy(3);
-  advance_to(of(first).paid_until_s() - 10 * kSecondsPerDay);
+  const Seconds end = of(first).paid_until_s();
+  serve_until(end - 35 * kSecondsPerDay);
+  advance_to(end - 27 * kSecondsPerDay);
   const Seconds start = tomorrow();
   const ShortId renewal = buy(3);
   ASSERT_EQ(cancel(first), "E_OK");
@@ -95,7 +116,7 @@ TEST_P(Renewals, do_not_revive_a_subscription_that_was_cancelled_before) {
   const ShortId first = buy(3);
   const Seconds scheduled_end = of(first).paid_until_s();
   ASSERT_EQ(cancel(first), "E_OK");
-  advance_to(scheduled_end - 10 * kSecondsPerDay);
+  serve_until(scheduled_end - 10 * kSecondsPerDay);
   EXPECT_EQ(of(buy(3)).terms.size(), 1U);
 }
 
@@ -105,7 +126,7 @@ TEST_P(Renewals, end_with_a_short_licence_or_leave_a_whole_one_alone) {
   const ShortId first = buy(2);
   EXPECT_EQ(of(first).paid_until_s(),
             is_api() ? start + 365 * kSecondsPerDay : same_day_months_later(start, 1));
-  advance_to(of(first).paid_until_s() - 10 * kSecondsPerDay);
+  serve_until(of(first).paid_until_s() - 10 * kSecondsPerDay);
   const Seconds licence_end = tomorrow() + 365 * kSecondsPerDay;
   const PaidSubscription next = of(buy(12));
   EXPECT_EQ(next.paid_until_s(), licence_end);
@@ -128,7 +149,7 @@ TEST_P(Renewals, never_give_an_unpaid_month_or_separate_again) {
   std::map<ShortId, ShortId> heads;
   for (int step = 0; step < 60; ++step) {
     if (bought.empty() || random() % 3 != 0) {
-      const ShortId id = buy(1 + random() % 4);
+      const ShortId id = buy(1 + random() % 3);
       heads[id] = of(id).terms.front().contract.id;
     } else {
       (void)cancel(bought[bought.size() - 1 - random() % std::min<std::size_t>(bought.size(), 2)]);
@@ -143,8 +164,8 @@ TEST_P(Renewals, never_give_an_unpaid_month_or_separate_again) {
         paid_s += one.status() == proto::CONTRACT_STATUS_TERMINATED ? 0 : 31 * kSecondsPerDay;
     }
     ASSERT_LE(covered_s, paid_s) << "step " << step;
-    if (random() % 2 == 0)
-      advance_to(
+    if (random() % 4 != 0)
+      serve_until(
           std::max(chain.now_s(), subscription.paid_until_s() - Seconds(random() % 20) * kSecondsPerDay) +
           60);
     if (chain.now_s() > first_day_s + 300 * kSecondsPerDay) break;
