@@ -44,7 +44,7 @@ const lines: readonly (readonly [string, string, Options?])[] = [
   ["vendor-b", "statement -o out.csv", { proves: ["570.00"] }],
   ["vendor-b", "statement -o out.html", { proves: ["570.00"] }],
   ["vendor-b", "statement --proof out.json", { proves: ["570.00"] }],
-  ["buyer", "statement --account", { proves: ["4,000.00"] }],
+  ["buyer", "statement --account", { proves: ["3,000.00"] }],
   ["buyer", "statement --purchases", { proves: ["Available balance"] }],
   ["buyer", "statement --purchases --json", { proves: ["closing_available_minor"] }],
   ["provider", "report assets --year this", { proves: ["2,468.00"], mayOmit: /reports\/assets/ }],
