@@ -11,6 +11,7 @@ const pageOf = {
   get: "purchases",
   accept: "tasks",
   wrong: "orders",
+  renew: "purchases",
   invoice: "purchases",
   leave: "balance",
 } as const;

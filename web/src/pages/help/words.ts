@@ -24,6 +24,11 @@ export const words = inBothLanguages(
         answer:
           "Reject the delivery before the deadline, and write to the seller from the order. If it does not deliver in time, you can terminate the contract and get back the money on hold. If you cannot agree, open a dispute from the order.",
       },
+      renew: {
+        question: "How do I renew, cancel or get a refund?",
+        answer:
+          "Use the buttons under “My purchases”. Nothing renews automatically: we remind you 14 days before a subscription ends, and you can renew in its last 30 days. Cancelling returns the money for the months that have not started. The seller decides on any other refund.",
+      },
       invoice: {
         question: "How do I get an invoice?",
         answer:
@@ -71,6 +76,11 @@ export const words = inBothLanguages(
         question: "数据有问题或未按期交付怎么办？",
         answer:
           "请在期限内拒收，并在订单中联系卖方。卖方未按期交付的，您可以终止合同并取回预留的款项。协商不成的，可在订单中提起争议。",
+      },
+      renew: {
+        question: "如何续订、取消或退款？",
+        answer:
+          "请使用“已购数据”中的按钮。订阅不会自动续订：到期前14天会提醒您，到期前30天内均可续订。取消后，尚未开始月份的款项将退回。其他退款由卖方决定。",
       },
       invoice: {
         question: "如何获取发票？",
