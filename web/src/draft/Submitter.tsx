@@ -41,7 +41,8 @@ export function Submitter({ children, onAccepted, onRequested, onRefused, onward
       if (isIndependent || all.every(isAccepted))
         all.push(...(await send(envelope, signal, () => setDelayed(true))));
     }
-    setOutcomes(all);
+    // A refusal would be lost in a long batch.
+    setOutcomes(isIndependent ? all.toSorted((a, b) => Number(isAccepted(a)) - Number(isAccepted(b))) : all);
     if (!reviewed) return;
     if (!all.every(isAccepted)) return onRefused?.(all.find((outcome) => !isAccepted(outcome)));
     const requests = all.flatMap(({ record }) => requestOf(record) ?? []);

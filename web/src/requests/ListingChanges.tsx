@@ -97,12 +97,15 @@ function Changes({
 }) {
   const say = words().changes;
   const { context, state } = of;
-  const rows = rowsOf(of);
+  const all = rowsOf(of);
   const matching = (percent: string) =>
-    rows.filter((row) => isWithin(row, BigInt(percent))).map(({ request }) => request.id);
+    all.filter((row) => isWithin(row, BigInt(percent))).map(({ request }) => request.id);
   const [filter, setFilter] = useState(
     percentages.find((one) => one === localStorage.getItem(filterItem)) ?? "20",
   );
+  // The changes that need a decision come first, because the list can be many screens long.
+  const rank = (row: Row) => Number(row.canSign && isWithin(row, BigInt(filter)));
+  const rows = all.toSorted((one, other) => rank(one) - rank(other));
   const [ids, setIds] = useState(() => matching(filter));
   const chosen = rows.filter(({ request, canSign }) => canSign && ids.includes(request.id));
   const group = chosen.map(({ request }) => request);

@@ -504,12 +504,13 @@ describeChain(
       await openPage(exchange, "#/tasks");
       await exchange.getByRole("link", { name: "Approve listing changes" }).click();
       await exchange.getByRole("table", { name: "42 of 43 selected" }).waitFor();
-      await row(exchange, /Rain0.*100\.00.*150\.00/);
+      expect(await exchange.locator("tbody tr").first().textContent()).toMatch(/Rain0.*100\.00.*150\.00/);
       await exchange.setViewportSize({ width: 390, height: 844 });
       expect(await exchange.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
       submit("provider", `listing delist ${listings[1]}`);
       await exchange.locator(".confirmation .primary").click();
       await exchange.locator("[data-result=partial]").waitFor();
+      expect(await exchange.locator(".records > li").first().locator(".refusal").count()).toBe(1);
       const prices = listings.map((id) => stateOf(id).price_minor);
       expect(prices).toEqual(["10000", "10000", ...Array(41).fill("11000")]);
     });
