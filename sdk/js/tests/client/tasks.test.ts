@@ -40,5 +40,9 @@ test.each([
   const assignments = source.match(new RegExp(`\\.${field} =(\\([^?;]*\\)|[^,;}])*`, "g"));
   const codes = new Set(assignments?.join().match(/(?<=")\w+(?=")/g));
   if (field === "otherwise") for (const { meanwhile } of Object.values(waits)) codes.add(meanwhile);
+  // The portal stores some of its actions, instead of assigning them.
+  else
+    for (const [action, row] of Object.entries(waits))
+      if ("source" in row && row.source === "portal") codes.add(action);
   for (const terms of Object.values(ledgerTerms)) expect(new Set(Object.keys(terms[list]))).toEqual(codes);
 });
