@@ -19,7 +19,7 @@ namespace {
 constexpr std::int64_t kAskedTimeMs = 30 * kDayMs, kAskedMax = 100;
 constexpr std::int64_t kDismissedTimeMs = 30 * kDayMs, kDismissedMax = 1000;
 constexpr std::string_view kAskedActions[] = {"upload_document", "credit_transfer", "repair_connector",
-                                              "upload_files"};
+                                              "upload_files", "import_products"};
 
 struct OwnTask {
   std::string kind, id;
@@ -194,9 +194,10 @@ Result<ledger::proto::ContractState> contract_of_buyer(const Call& call, const s
 }
 
 Answer ask_for_action(const Call& call) {
-  CIRCULA_TRY(const auto body, call.body({"action", "of", "digest", "connector"}));
+  CIRCULA_TRY(const auto body, call.body({"action", "of", "digest", "connector", "owner"}));
   CIRCULA_TRY(const auto action,
-              choice_of(body, "action", {"upload_document", "credit_transfer", "repair_connector"}));
+              choice_of(body, "action",
+                        {"upload_document", "credit_transfer", "repair_connector", "import_products"}));
   std::string object, digest;
   std::vector<std::string> actors{call.site.oid};
   if (action == "upload_document") {
@@ -209,6 +210,14 @@ Answer ask_for_action(const Call& call) {
     CIRCULA_TRY(const auto contract, contract_of_buyer(call, subject));
     object = "order/" + ledger::object_text(ledger::ObjectKind::kOrder, ledger::short_id(contract.order()));
     if (connector != call.site.config.hosting) actors = {contract.seller()};
+  } else if (action == "import_products") {
+    if (call.caller.oid != call.site.oid) return not_party();
+    CIRCULA_TRY(const auto rows, text_of(body, "digest", 64));
+    CIRCULA_TRY(check_hex(rows, 32, "digest"));
+    CIRCULA_TRY(const auto owner, text_of(body, "owner", 200));
+    CIRCULA_TRY(ledger::check_oid(owner, "owner"));
+    object = "import/" + rows;
+    actors = {owner};
   }
   std::erase(actors, call.caller.oid);
   return call.site.store.write([&](Sql& sql) -> Answer {
@@ -221,9 +230,18 @@ Answer ask_for_action(const Call& call) {
   });
 }
 
+Answer dismiss_import(const Call& call, const boost::json::object& body) {
+  CIRCULA_TRY(const auto rows, text_of(body, "import", 64));
+  return call.site.store.write([&](Sql& sql) -> Answer {
+    sql.run("DELETE FROM asked WHERE ? IN (asker, actor) AND object = ?", call.caller.oid, "import/" + rows);
+    return json_response({}, 201);
+  });
+}
+
 // A subscription can be renewed for 30 days, so older rows have no task left.
-Answer dismiss_renewal(const Call& call) {
-  CIRCULA_TRY(const auto body, call.body({"contract"}));
+Answer dismiss_task(const Call& call) {
+  CIRCULA_TRY(const auto body, call.body({"contract", "import"}));
+  if (member_of(body, "import") != nullptr) return dismiss_import(call, body);
   CIRCULA_TRY(const auto contract, text_of(body, "contract", 64));
   CIRCULA_TRY(ledger::parse_object_id(ledger::ObjectKind::kContract, contract));
   return call.site.store.write([&](Sql& sql) -> Answer {
@@ -325,7 +343,7 @@ void start_wait(Sql& sql, const std::string& action, const std::string& object, 
   const auto text = [&] { return tr("To do: {}", word(output_language(), "task_actions", action)); };
   if (sql.run("INSERT OR IGNORE INTO asked VALUES (?, ?, ?, ?, ?, ?)", action, object, digest, asker, actor,
               now_ms()) != 0)
-    notify(sql, actor, {text, "#/tasks", action == "upload_document" || action == "credit_transfer"});
+    notify(sql, actor, {text, "#/tasks", action != "repair_connector" && action != "upload_files"});
 }
 
 Result<void> announce_late_tasks(Site& site, const std::string& oid) {
@@ -354,7 +372,7 @@ Result<void> announce_late_tasks(Site& site, const std::string& oid) {
 std::vector<PortalRoute> own_task_routes() {
   return {{node::Method::get, "/v1/tasks", Need::kMember, &list_own_tasks},
           {node::Method::post, "/v1/tasks", Need::kWriter, &ask_for_action},
-          {node::Method::post, "/v1/dismissals", Need::kWriter, &dismiss_renewal}};
+          {node::Method::post, "/v1/dismissals", Need::kWriter, &dismiss_task}};
 }
 
 }  // namespace circula::cli::portal

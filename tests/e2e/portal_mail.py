@@ -438,6 +438,21 @@ class Asking(MailTest):
         self.buyer.upload(findings).json
         self.assertEqual([self.actions(self.buyer), self.actions(self.provider)], [[], []])
 
+    def test_only_the_operator_sends_rows_and_no_stranger_dismisses_them(self) -> None:
+        self.portal.start()
+        digest = "ab" * 32
+        task = {"action": "import_products", "owner": self.seller.oid("provider"), "digest": digest}
+        self.assert_outcomes(
+            (self.rival.post("/v1/tasks", task), "E_NOT_PARTY"),
+            (self.exchange.post("/v1/tasks", task | {"digest": "../x"}), "E_REQUEST"),
+            (self.exchange.post("/v1/tasks", task | {"owner": "nobody"}), "E_USCC"),
+            (self.exchange.post("/v1/tasks", task), "201"),
+            (self.rival.post("/v1/dismissals", {"import": digest}), "201"),
+        )
+        self.assertEqual([self.actions(self.provider), self.actions(self.exchange)], [["import_products"]] * 2)
+        self.provider.post("/v1/dismissals", {"import": digest}).json
+        self.assertEqual([self.actions(self.provider), self.actions(self.exchange)], [[], []])
+
     def test_a_transfer_waits_until_the_members_next_deposit(self) -> None:
         self.portal.start()
         self.portal.await_idle()

@@ -17,11 +17,20 @@ namespace {
 using Names = std::set<std::string>;
 
 // Stored in the portal's database, where a status is a text.
-const Names kPortalStates{"thread.assessment",     "thread.enquiry",         "thread.offer",
-                          "thread.refund",         "lost_record.unanswered", "document.missing",
-                          "transfer.announced",    "enquiry.open",           "saved_sale.data_certified",
-                          "saved_sale.unassessed", "saved_sale.unlisted",    "hosted_files.missing",
-                          "connector.reported"};
+const Names kPortalStates{"thread.assessment",
+                          "thread.enquiry",
+                          "thread.offer",
+                          "thread.refund",
+                          "lost_record.unanswered",
+                          "document.missing",
+                          "transfer.announced",
+                          "enquiry.open",
+                          "saved_sale.data_certified",
+                          "saved_sale.unassessed",
+                          "saved_sale.unlisted",
+                          "hosted_files.missing",
+                          "connector.reported",
+                          "import.sent"};
 
 void add_states(const std::string& kind, const google::protobuf::Descriptor& message, Names& names,
                 int depth = 0) {

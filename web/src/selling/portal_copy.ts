@@ -78,7 +78,7 @@ function decode(text: string): Saved & { withheld?: Withheld } {
 }
 
 /** Resolves to nothing if the ledger has no portal, or the portal no copy. */
-async function askAbout(title: string, options: PortalRequest) {
+export async function askAbout(title: string, options: PortalRequest) {
   const portal = await portalFor();
   if (!portal && (await isPortalDown())) throw noPortal();
   return portal && (await fetchFromPortal(portal, `/v1/saved-sales/${title}`, options)).text();

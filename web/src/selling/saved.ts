@@ -16,6 +16,8 @@ export interface Saved {
   readonly uploaded?: Uploaded | undefined;
   /** The digest of the portal's copy. Absent until the portal has one. */
   readonly copy?: string;
+  /** The digest of the rows whose import lists the product, instead of the entries. */
+  readonly imported?: string;
 }
 
 type Digest = { readonly digest?: string };

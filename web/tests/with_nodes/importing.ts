@@ -62,6 +62,7 @@ export function importFixture(...upOptions: string[]) {
   }
 
   return {
+    market: () => market,
     pathOf,
     run,
     upToDate,

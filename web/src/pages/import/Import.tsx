@@ -10,10 +10,11 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { Tabs } from "../../components/Tabs.tsx";
 import { downloadText } from "../../download.ts";
 import { useDrop } from "../../drop.ts";
-import { type Kind, kindLabel, kinds, templateText } from "./definition.ts";
+import { type Kind, kindLabel, kinds, sentDigest, templateText } from "./definition.ts";
 import { words } from "./words.ts";
 
 const Files = lazy(() => import("./Files.tsx"));
+const SentRows = lazy(() => import("./SentRows.tsx"));
 
 const kindsByRole: Readonly<Record<string, readonly Kind[]>> = {
   exchange: ["members", "products"],
@@ -77,4 +78,7 @@ function Import({ who, path, query }: MemberPageProps) {
   );
 }
 
-export default membersOnly(Import);
+export default membersOnly((props) => {
+  const digest = sentDigest(props.query);
+  return digest ? <SentRows key={digest} digest={digest} who={props.who} /> : <Import {...props} />;
+});

@@ -49,7 +49,7 @@ export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
   const hasRefusal = rows.some((row) => row[list].some(({ problem }) => problem === "refused"));
   const explain = useExplain(hasRefusal);
   if (hasRefusal && !explain) return <Loading />;
-  const describe = ({ problem, cause = problem, value, detail, message }: RowProblem) => {
+  const describe = ({ problem, cause = problem, value, detail, message }: RowProblem, row: PlannedRow) => {
     const quoted =
       problem === "refused"
         ? `“${outcomeOf(value)?.[language()] ?? value}”`
@@ -59,9 +59,13 @@ export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
     const shown = problem === "not_member" && detail ? `${quoted} (${detail})` : quoted;
     const refusal = problem === "refused" ? explain?.({ code: value, detail, message }) : undefined;
     const reason = refusal?.original ? refusal.cause + refusal.remedy : (refusal?.cause ?? detail);
+    const id = row.subject?.split("/").at(-1);
+    const named = reason.replace(/(pd-\w+)@\d+/, (version, product) =>
+      product === id ? excerpt(row.label) : version,
+    );
     const text = importWord(list === "fixed" ? "changes" : "problems", cause).replace(
       /\{value\}|\{detail\}/g,
-      (name) => (name === "{value}" ? shown : reason),
+      (name) => (name === "{value}" ? shown : named),
     );
     const hasRemedy = list === "problems" && cause in say.remedies;
     return {
@@ -80,7 +84,7 @@ export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
         problem.problem === "refused" && problem.value,
       ].join();
       const lines = causes.get(cause) ?? new Map<string, Line>();
-      const line = { numbers: [row.row], problem, ...describe(problem) };
+      const line = { numbers: [row.row], problem, ...describe(problem, row) };
       if (!lines.get(line.text + line.original)?.numbers.push(row.row))
         lines.set(line.text + line.original, line);
       causes.set(cause, lines);
@@ -107,10 +111,11 @@ export function ProblemTable({ rows, list, headingOf }: ProblemProps) {
 interface StatusProps {
   readonly rows: readonly PlannedRow[];
   readonly statusOf: (row: PlannedRow) => string;
+  readonly isProducts: boolean;
   readonly actions: ComponentChildren;
 }
 
-export function StatusTable({ rows, statusOf, actions }: StatusProps) {
+export function StatusTable({ rows, statusOf, isProducts, actions }: StatusProps) {
   const say = words();
   const name = ({ label, subject }: PlannedRow) =>
     subject ? (
@@ -124,7 +129,9 @@ export function StatusTable({ rows, statusOf, actions }: StatusProps) {
     { title: say.row, figures: true, show: ({ row }) => row, csv: ({ row }) => String(row) },
     { title: say.name, show: name, csv: ({ label }) => label },
     textColumn(say.status, (row) =>
-      importWord("statuses", (statusOf(row) === "waiting" && row.waiting) || statusOf(row)),
+      row.waiting === "owner" && statusOf(row) === "waiting" && isProducts
+        ? say.sentRows.status
+        : importWord("statuses", (statusOf(row) === "waiting" && row.waiting) || statusOf(row)),
     ),
     textColumn(say.next, ({ step }) => (step ? importWord("stages", step.stage) : "")),
     {

@@ -5,6 +5,7 @@ import type { Reading } from "circula/internal";
 import { fromBase64Url } from "circula/internal";
 import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
+import { useAddress } from "../../address.ts";
 import { count } from "../../amount.ts";
 import type { Who } from "../../api_types.ts";
 import { Banner } from "../../components/Banner.tsx";
@@ -17,11 +18,13 @@ import { downloadText } from "../../download.ts";
 import { words as draftWords } from "../../draft/words.ts";
 import { type Language, language as pageLanguage } from "../../language.ts";
 import { draftStages, isOwn } from "./batches.ts";
-import { importWord, type Kind } from "./definition.ts";
+import { importWord, type Kind, sentDigest } from "./definition.ts";
+import { OwnerHandover } from "./OwnerHandover.tsx";
 import { type PlannedRow, planRows } from "./plan.ts";
 import { ProblemTable, StatusTable } from "./RowTables.tsx";
 import { handoverText, type InputRow } from "./rows.ts";
 import { type Check, StageCycle } from "./StageCycle.tsx";
+import { endTask, ownerOf, requestedBodies, type Tracked, trackProducts } from "./sent_rows.ts";
 import { isOvertaken } from "./stages.ts";
 import type { StageRows } from "./Totals.tsx";
 import { words } from "./words.ts";
@@ -39,24 +42,32 @@ interface Props {
 
 const allFixes = ["shorten", "redact", "links"] as const;
 
+const bodyOf = ({ step }: PlannedRow) => toHex(fromBase64Url(step?.body ?? "") ?? new Uint8Array());
+
 export function Run({ kind, who, input, reading, language, headingOf, onBack }: Props) {
   const say = words();
   const [chosen, setChosen] = useState<Partial<Record<keyof typeof say.options, boolean>>>({});
   const notes = reading.lines(pageLanguage());
   const fixes = allFixes.filter((fix) => chosen[fix]);
+  const { query } = useAddress();
+  // The exchange can open the rows too, but only to see their progress.
+  const sent = input.every((row) => ownerOf(row) === who.oid) ? sentDigest(query) : undefined;
+  const [tracked] = useState<Tracked>(() => new Map());
   const plan = async (job: Check) => {
     const { rows, times } = await planRows(
       { kind, language, fixes, ...(chosen.exact && { exact_numbers: true }) },
       input,
       job,
     );
-    return {
-      rows,
-      stages: await draftStages(
-        rows.filter((row) => isOwn(row, who)),
-        { ...job, kind, times },
-      ),
-    };
+    const requested = sent ? await requestedBodies(who.oid, job.signal) : undefined;
+    const isRequested = (row: PlannedRow) => requested?.has(bodyOf(row)) ?? false;
+    const stages = await draftStages(
+      rows.filter((row) => isOwn(row, who)).filter((row) => !isRequested(row)),
+      { ...job, kind, times },
+    );
+    if (sent) await trackProducts(rows, sent, isRequested, tracked);
+    if (sent && stages.length === 0 && rows.every(({ subject }) => subject)) await endTask(sent);
+    return { rows, stages, isRequested };
   };
   const check = async (job: Check) => {
     const first = await plan(job);
@@ -75,13 +86,12 @@ export function Run({ kind, who, input, reading, language, headingOf, onBack }: 
     </Option>
   );
   return (
-    <StageCycle check={check} settings={[...fixes, chosen.exact ?? false].join()}>
-      {({ rows }, { review, again, handedOver }) => {
+    <StageCycle check={check} usesInbox={Boolean(sent)} settings={[...fixes, chosen.exact ?? false].join()}>
+      {({ rows, isRequested }, { review, again, handedOver }) => {
         const statusOf = (row: PlannedRow) => {
           if (row.problems.length > 0) return "problem";
           if (!row.step) return row.status;
-          const isHandedOver =
-            handedOver.size > 0 && handedOver.has(toHex(fromBase64Url(row.step.body) ?? new Uint8Array()));
+          const isHandedOver = isRequested(row) || (handedOver.size > 0 && handedOver.has(bodyOf(row)));
           return isOwn(row, who) && !isHandedOver ? "ready" : "waiting";
         };
         const statuses = rows.map(statusOf);
@@ -131,7 +141,7 @@ export function Run({ kind, who, input, reading, language, headingOf, onBack }: 
             <ProblemTable rows={rows} list="problems" headingOf={headingOf} />
             {(hasProblems || offered.length > 0 || offersExact) && (
               <Section>
-                {hasProblems && !chosen.skip && <p>{say.correct}</p>}
+                {hasProblems && !chosen.skip && <p>{sent ? say.sentRows.correct : say.correct}</p>}
                 {offered.map(option)}
                 {offersExact && option("exact")}
                 {hasProblems && valid.length > 0 && option("skip")}
@@ -139,7 +149,13 @@ export function Run({ kind, who, input, reading, language, headingOf, onBack }: 
             )}
             <ProblemTable rows={rows} list="fixed" headingOf={headingOf} />
             {(!hasProblems || chosen.skip) && review(rowsOf)}
-            {valid.some((row) => row.step && !isOwn(row, who)) && (
+            {kind === "products" && who.kinds.includes("exchange") && (
+              <OwnerHandover rows={valid} exchange={who.oid} />
+            )}
+            {sent && statuses.includes("waiting") && (
+              <Banner tone="pending">{say.sentRows.othersTurn}</Banner>
+            )}
+            {!sent && valid.some((row) => row.step && !isOwn(row, who)) && (
               <Banner
                 tone="pending"
                 title={say.handover}
@@ -155,6 +171,7 @@ export function Run({ kind, who, input, reading, language, headingOf, onBack }: 
             <StatusTable
               rows={rows}
               statusOf={statusOf}
+              isProducts={kind === "products"}
               actions={
                 <>
                   <Button onClick={onBack}>{say.editColumns}</Button>

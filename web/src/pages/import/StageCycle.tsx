@@ -34,6 +34,8 @@ interface Props<Checked> {
   readonly check: (job: Check) => Promise<Checked>;
   /** A change repeats the check. */
   readonly settings?: string;
+  /** Asks other signers through the approval inbox, if a draft fits. */
+  readonly usesInbox?: boolean;
   /** `review` renders the next stage, if there is one. */
   readonly children: (
     checked: Checked,
@@ -50,6 +52,7 @@ const bodiesOf = ({ records }: Draft) => records.map(({ fields }) => toHex(field
 export function StageCycle<Checked extends { stages: readonly Stage[] }>({
   check,
   settings,
+  usesInbox,
   children,
 }: Props<Checked>) {
   const say = words();
@@ -75,6 +78,7 @@ export function StageCycle<Checked extends { stages: readonly Stage[] }>({
     if (stage) {
       const drafts = await sendStage(stage, unlocked, {
         ...job,
+        inbox: usesInbox ? await signingContext(signal) : undefined,
         onOutcomes: (outcomes) => onOutcomes(stage, outcomes),
         onDelay: () => setProgress("delayed"),
       });

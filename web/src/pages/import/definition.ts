@@ -83,3 +83,6 @@ export function templateText(kind: Kind): string {
     columns.map(({ example, example_zh = example }) => (language() === "zh" ? example_zh : example)),
   ]);
 }
+
+/** "?rows=DIGEST" opens the rows that an exchange has sent to their owner. */
+export const sentDigest = (query: URLSearchParams) => query.get("rows")?.match(/^[0-9a-f]{64}$/)?.[0];

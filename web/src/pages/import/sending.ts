@@ -2,7 +2,8 @@
 import { type Draft, missingSigners, type Shape, toHex } from "circula";
 import { sealDraft } from "circula/internal";
 import { pageError } from "../../components/errors/explain.ts";
-import { signWith } from "../../draft/envelopes.ts";
+import type { SigningContext } from "../../draft/context.ts";
+import { fitsInbox, signWith, submitOrAsk } from "../../draft/envelopes.ts";
 import { type Outcome, send } from "../../draft/outbox.ts";
 import { bodyOf } from "../../draft/requests.ts";
 import type { UnlockedKey } from "../../identity/keys.ts";
@@ -12,6 +13,8 @@ import type { Stage } from "./stages.ts";
 import { words } from "./words.ts";
 
 interface Sending extends Job {
+  /** With this, an incomplete draft becomes signature requests. */
+  readonly inbox: SigningContext | undefined;
   readonly onOutcomes: (outcomes: readonly Outcome[]) => void;
   readonly onDelay: () => void;
 }
@@ -32,7 +35,15 @@ export async function sendStage(
     job.onOutcomes(await send(sealDraft(draft), job.signal, job.onDelay));
     done += draft.records.length;
   }
-  return signed.filter((draft) => !complete.includes(draft));
+  const unfinished: Draft[] = [];
+  for (const [at, draft] of signed.entries()) {
+    const unsigned = drafts[at];
+    if (!unsigned || complete.includes(draft)) continue;
+    if (job.inbox && fitsInbox(unsigned, keys))
+      job.onOutcomes(await send(submitOrAsk(unsigned, keys, job.inbox), job.signal, job.onDelay));
+    else unfinished.push(draft);
+  }
+  return unfinished;
 }
 
 /** Rules 1 and 2 would accept a second registration from a draft that another import has overtaken. */

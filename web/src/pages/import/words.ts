@@ -102,6 +102,21 @@ export const words = inBothLanguages(
     handoverHow:
       "Send the rows to that party, which imports them with the same options. Then check again, or import your file later.",
     handoverFile: "Download rows",
+    sentRows: {
+      status: "Waiting for the owner",
+      send: "Send to the owner",
+      sendHow:
+        "Only this owner can register and list its products. Send it its rows; it then gets a task and a notice.",
+      waiting: "This owner has its rows and a task. To do shows how long you have waited.",
+      noPortal: (limit: number) =>
+        `Only this owner can register and list its products, and it has not been told. Download its rows, and ask it to open them on its Import page. Sending requires your exchange's portal to be running, and at most ${limit} rows.`,
+      title: "Products prepared by the exchange",
+      summary: "Nothing is registered or listed until the owner has checked the rows and signed each stage.",
+      correct:
+        "To do lists the products that need a compliance assessment. For other problems, ask the exchange to send corrected rows.",
+      decline: "Close the task",
+      othersTurn: "The waiting rows need another party. You get a task and a notice if you must continue.",
+    },
 
     toSign: (records: string) => `Records to sign: ${records}`,
     depositTotal: "Total of the deposits",
@@ -220,6 +235,19 @@ export const words = inBothLanguages(
     handover: "下一环节由其他机构签署",
     handoverHow: "请将数据发给办理方，由其使用相同选项导入。之后重新检查，或再次导入本文件。",
     handoverFile: "下载数据",
+    sentRows: {
+      status: "等待所属机构办理",
+      send: "发送给所属机构",
+      sendHow: "产品只能由该机构登记和挂牌。发送其数据后，对方会收到待办和通知。",
+      waiting: "该机构已收到数据和待办。已等待的时间见“待办”。",
+      noPortal: (limit) =>
+        `产品只能由该机构登记和挂牌，对方尚未收到通知。请下载其数据，并请对方在“批量导入”页面打开。直接发送需要本机构的门户正常运行，且不超过 ${limit} 行。`,
+      title: "数据交易机构整理的产品",
+      summary: "所属机构检查数据并逐环节签署后，产品才会登记和挂牌。",
+      correct: "需要合规评估的产品见“待办”。如有其他问题，请数据交易机构更正后重新发送。",
+      decline: "关闭此待办",
+      othersTurn: "等待中的行正由其他方办理。需要您继续办理时，您会收到待办和通知。",
+    },
 
     toSign: (records) => `待签署记录：${records} 条`,
     depositTotal: "入金合计",

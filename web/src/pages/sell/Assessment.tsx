@@ -24,6 +24,8 @@ interface Props {
   /** The assessor that the application names. */
   readonly chosen?: string | undefined;
   readonly report?: StageRequest | undefined;
+  /** An import does not sign the report with the listing. */
+  readonly isImported?: boolean;
 }
 
 /** Returns the assessor that has been asked. If none has, asks the chosen one; the fixed nonce prevents a repeat. */
@@ -44,14 +46,18 @@ async function askOnce({ product, chosen }: Props, signal: AbortSignal) {
 }
 
 export function Assessment(props: Props) {
-  const { product, report } = props;
+  const { product, report, isImported } = props;
   const { value: asked, problem, again } = useLoaded((signal) => askOnce(props, signal), [product]);
   const say = words();
   if (report) {
     const open = <Button href={to("inbox", report.id)}>{say.viewRequest}</Button>;
     return (
       <Banner tone="info" title={say.reportReady(<Organisation oid={report.requester} />)} actions={open}>
-        {report.waitingFor.length > 1 ? say.reportNeedsHolders : say.reportWithListing}
+        {report.waitingFor.length > 1
+          ? say.reportNeedsHolders
+          : isImported
+            ? say.reportFirst
+            : say.reportWithListing}
       </Banner>
     );
   }

@@ -81,6 +81,7 @@ function Steps({ flow, stage, turn, reopen }: StepsProps) {
   const isUnderway = turn !== "done" && turn !== "ended" && turn !== "signers" && stage !== "split";
   const plan = stage !== "split" && <Plan {...{ seller, stage, turn }} />;
   const { assessor } = saved?.entries.assessment ?? {};
+  const imported = stage === "listing" && turn === "seller" ? saved?.imported : undefined;
   return (
     <>
       <PageHeader
@@ -111,11 +112,16 @@ function Steps({ flow, stage, turn, reopen }: StepsProps) {
         </Banner>
       )}
       {progress?.lacksAssessment && isUnderway && (
-        <Assessment product={progress.title.id} chosen={textOf(assessor)} report={progress.report} />
+        <Assessment
+          product={progress.title.id}
+          chosen={textOf(assessor)}
+          report={progress.report}
+          isImported={Boolean(saved?.imported)}
+        />
       )}
       {id && isUnderway && (
         <p class="quiet">
-          {say.savedAt[place]}{" "}
+          {saved?.imported ? say.imported : say.savedAt[place]}{" "}
           {saved && (
             <Button kind="link" onClick={() => discard(key, id).then(() => reopen(id))}>
               {say.discard}
@@ -125,7 +131,16 @@ function Steps({ flow, stage, turn, reopen }: StepsProps) {
       )}
       {isUnderway && withheld?.shares && <Banner tone="warning">{say.sharesWithheld}</Banner>}
       {isUnderway && withheld?.files && <Banner tone="warning">{say.filesWithheld}</Banner>}
-      {turn === "seller" && <Application key={stage + place} {...{ flow, stage }} onSigned={reopen} />}
+      {imported && !progress?.lacksAssessment && (
+        <div class="actions">
+          <Button kind="primary" href={to("import", "products", { rows: imported })}>
+            {say.continueImport}
+          </Button>
+        </div>
+      )}
+      {turn === "seller" && !imported && (
+        <Application key={stage + place} {...{ flow, stage }} onSigned={reopen} />
+      )}
       {turn === "seller" && plan}
       {progress && turn === "registrar" && <RegistrarThread title={progress.title} />}
       {progress && turn === "ended" && <Ended {...progress} />}
