@@ -124,11 +124,13 @@ std::string reported_share(api::ShareSubject share, std::size_t width) {
   return unverified_rows({tr("This grant has EXPIRED. Its last valid day was {}.", last_day)}, width);
 }
 
-Result<std::string> add_timeline(NodeClient& client, boost::json::object& subject,
-                                 std::string_view currency) {
+std::string add_timeline(NodeClient& client, boost::json::object& subject, std::string_view currency) {
   const auto timeline =
       api::as<api::Timeline>(client.get("/v1/timelines/" + api::Subject(subject).subject()));
-  if (!timeline) return tr("The timeline is unknown ({}).\n", ledger::name(timeline.error().code));
+  const auto unknown = [](const Error& cause) {
+    return tr("The timeline is unknown ({}).\n", ledger::name(cause.code));
+  };
+  if (!timeline) return unknown(timeline.error());
   boost::json::array steps;
   std::vector<std::vector<std::string>> rows;
   for (const api::TimelineStep& step : timeline->steps()) {
@@ -138,8 +140,9 @@ Result<std::string> add_timeline(NodeClient& client, boost::json::object& subjec
     std::vector<std::string>& row = rows.emplace_back(std::vector{minute_text(step.time_ms()), name});
     if (step.has_reason()) row.push_back(quoted_text(step.reason()));
     if (!step.has_amount_minor()) continue;
-    CIRCULA_TRY(const auto amount_minor, step.amount_minor());
-    row.push_back(amount_text(amount_minor, currency));
+    const auto amount_minor = step.amount_minor();  // the node may withhold it
+    if (!amount_minor) return unknown(amount_minor.error());
+    row.push_back(amount_text(*amount_minor, currency));
   }
   subject.emplace("timeline", std::move(steps));
   return tr("\nTimeline\n") + aligned_rows(rows);

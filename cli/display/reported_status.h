@@ -17,7 +17,7 @@ namespace circula::cli {
 // Empty unless the request's grant has expired, which its stored status does not show.
 [[nodiscard]] std::string reported_share(api::ShareSubject share, std::size_t width);
 // Adds the member "timeline" to an order, a contract or a sharing request, and returns its text.
-[[nodiscard]] Result<std::string> add_timeline(NodeClient& client, boost::json::object& subject,
-                                               std::string_view currency);
+[[nodiscard]] std::string add_timeline(NodeClient& client, boost::json::object& subject,
+                                       std::string_view currency);
 
 }  // namespace circula::cli

@@ -158,10 +158,8 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   }
   const std::string kind = text_at(*object, "kind");
   if (kind == "share") text += reported_share(api::ShareSubject(*object), shell.terminal().width());
-  if (kind == "order" || kind == "contract" || kind == "share") {
-    CIRCULA_TRY(const auto timeline, add_timeline(reading.client, *object, currency_named(shown)));
-    text += timeline;
-  }
+  if (kind == "order" || kind == "contract" || kind == "share")
+    text += add_timeline(reading.client, *object, currency_named(shown));
   if (text_at(*object, "kind") == "org") text += reported_freezes(names, whole, shell.terminal().width());
   CIRCULA_TRY(const auto restriction,
               add_restriction(reading.client, names, text_at(*object, "subject"), *object));

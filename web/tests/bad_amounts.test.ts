@@ -35,7 +35,12 @@ test.each<[string, string, () => Promise<unknown>]>([
     async () => heldBefore(await ask<Hold>("/v1/subjects/hold/1"), 2, signal),
   ],
 ])("%s requires %s", async (_, field, load) => {
-  const response = { subjects: [], last: { time_ms: "1" }, fields: { kinds: ["exchange"] } };
+  const response = {
+    subjects: [],
+    rules: { in_force: 5 },
+    last: { time_ms: "1" },
+    fields: { kinds: ["exchange"] },
+  };
   serve({ ...response, fields: { ...response.fields, [field]: "0" } });
   await load();
   serve(response);

@@ -54,7 +54,7 @@ describePages("the shell", (pages) => {
     const targets = await page
       .locator("main a")
       .evaluateAll((links) => links.map((link) => link.getAttribute("href")));
-    expect(targets).toHaveLength(6);
+    expect(targets).toHaveLength(7);
     expect(targets.filter((target) => !(`${target?.slice(2)}` in routes))).toEqual([]);
     expect(await page.getByText("Your account").count()).toBe(0);
   });
