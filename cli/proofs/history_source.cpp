@@ -69,7 +69,7 @@ Result<std::string> HistorySource::title_id(const std::string& id) {
 
 Result<const SubjectHistory*> HistorySource::named(const std::string& id) {
   static const SubjectHistory withheld;
-  const auto found = history(ledger::parse_object_name(id) ? title_subject(id) : "org/" + id);
+  auto found = history(ledger::parse_object_name(id) ? title_subject(id) : "org/" + id);
   if (!found && found.error().code == Code::E_WITHHELD) return &withheld;
   return found;
 }

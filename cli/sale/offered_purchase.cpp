@@ -65,24 +65,23 @@ void plan_offered_terms(SaleRun& run, const proto::OfferTerms& terms, const std:
 
 Result<std::optional<OfferedPurchase>> plan_offered_purchase(
     SaleRun& run, const Arguments& arguments, const LedgerObject<proto::ListingState>& listing) {
-  const std::optional<OfferedPurchase> none;
   Party& buyer = run.self();
   CIRCULA_TRY(const auto offer, standing_offer(buyer.client, listing.id));
   if (!offer || std::ranges::any_of(kNegotiatingOptions, [&](auto name) { return arguments.has(name); }))
-    return none;
+    return std::nullopt;
   const proto::OfferTerms& terms = offer->terms();
   const bool has_tariff = listing->model() == proto::PRICING_MODEL_TIERED;
   // The steps of an order explain an option that does not fit the listing.
   if (arguments.has("budget") != has_tariff || (arguments.has("monthly") && !has_tariff) ||
       (arguments.has("months") && terms.period_months() == 0))
-    return none;
+    return std::nullopt;
   CIRCULA_TRY(const auto options, options_of_purchase(run, arguments, listing.id, has_tariff, *offer));
   CIRCULA_TRY(auto record, buyer.record("contract buy", options));
   CIRCULA_TRY(const auto trial, draft_record(buyer.shell, buyer.client, buyer.names, record, {}));
   if (const auto refusal = predicted_refusal(trial.dry_run); refusal && calls_for_order(*refusal)) {
     run.plan(tr("The listing's standing offer does not apply ({}), so the seller must accept an order.",
                 translated(refusal->detail)));
-    return none;
+    return std::nullopt;
   }
   proto::OfferedContract body;
   CIRCULA_TRY(ledger::message_from_json(record.body, body));

@@ -75,7 +75,7 @@ Result<ledger::KeyHandle> active_key(NodeClient& client, const Home& home, const
 
 Result<std::string> named_deal(Names& names, const Arguments& arguments) {
   CIRCULA_TRY(const auto home, names.client().context().home());
-  CIRCULA_TRY(const auto id, names.object(arguments.id("ID")));
+  CIRCULA_TRY(auto id, names.object(arguments.id("ID")));
   if (id.starts_with("pd-") || id.starts_with("as-") || id.starts_with("ls-"))
     return only_contract_of(names.client(), home.settings.oid, id);
   CIRCULA_TRY(deal_key(id));

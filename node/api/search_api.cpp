@@ -257,7 +257,7 @@ std::string write_cursor(const std::string& text, const NamePlace& place, bool i
 ledger::Result<std::optional<PageEnd>> read_cursor(const Request& request, const std::string& text) {
   const auto written = request.query_value("cursor");
   if (!written) return std::optional<PageEnd>();
-  const ledger::Error stale = error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
+  ledger::Error stale = error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
   const auto bytes = crypto::from_base64url(*written);
   const std::string mark = question_mark(text);
   constexpr std::size_t kPlaceBytes = 7;

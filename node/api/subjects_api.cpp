@@ -92,7 +92,7 @@ ledger::Result<Span> read_cursor(const Request& request, const SubjectKey& key, 
       return error(Code::E_REQUEST, UserMessage("\"{}\" cannot be combined with a cursor", name), name);
     }
   }
-  const ledger::Error stale = error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
+  ledger::Error stale = error(Code::E_CURSOR, "the cursor does not belong to this query", "cursor");
   const auto bytes = crypto::from_base64url(request.query.at("cursor"));
   if (!bytes) return stale;
   crypto::Reader in(*bytes);

@@ -113,7 +113,7 @@ Result<StoredFile> FileStore::copy_in(const std::string& path) {
 
 Result<ledger::Descriptor> FileStore::open(const StoredFile& file) {
   const std::string path = path_of(file.sha256);
-  const Error damaged = error(Code::E_DIGEST, UserMessage("{} is missing or has changed", path));
+  Error damaged = error(Code::E_DIGEST, UserMessage("{} is missing or has changed", path));
   ledger::Descriptor opened(system_disk(), system_disk().open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK));
   if (!opened.is_open())
     return errno == ENOENT || errno == ELOOP ? damaged : disk_error("cannot open {}", path);

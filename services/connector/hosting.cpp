@@ -256,7 +256,7 @@ Result<boost::json::object> Hosting::describe(const Call& call) {
 
 Result<boost::json::object> Hosting::plan_uploads(const Call& call) {
   CIRCULA_TRY(const auto body, body_of(call.request, 3 * folders::kFilesMax + 16));
-  const Error malformed =
+  Error malformed =
       error(Code::E_REQUEST,
             UserMessage("files must list 1 to {} objects with sha256 and size_bytes", folders::kFilesMax));
   std::vector<folders::StoredFile> files;

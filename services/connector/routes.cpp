@@ -274,7 +274,7 @@ Result<Response> Routes::list_missing(const Request& /*request*/) {
 
 Result<Response> Routes::last_update(const Request& request) {
   const std::string &seller = request.params.at("seller"), &product = request.params.at("product");
-  const Error unknown = error(Code::E_NOT_FOUND, "no folder is published for this version of the product");
+  Error unknown = error(Code::E_NOT_FOUND, "no folder is published for this version of the product");
   if (!ledger::parse_object_id(ledger::ObjectKind::kProduct, product) || !site_.folders.has(seller))
     return unknown;
   folders::FolderStore& store = site_.folders.of(seller);

@@ -276,7 +276,7 @@ Result<Copied> back_up(const std::string& store, const BucketConfig& bucket, con
   const auto resolved = [&](const std::string& path) {
     return (fs::weakly_canonical(fs::absolute(path), unresolved) / "").string();
   };
-  const Error occupied = error(
+  Error occupied = error(
       Code::E_FILE,
       UserMessage("{} is in the store or contains other files; choose a new directory, or an earlier backup",
                   backup));

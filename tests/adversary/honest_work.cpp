@@ -230,7 +230,7 @@ Error deposit_for(World& world, const PendingTask& pending) {
   const auto credit = [&](const char* bank) {
     return world.submit({spec("", kFundsIn, body), {world.chain.oid(bank)}}, unused);
   };
-  const Error first = credit("bank");
+  Error first = credit("bank");
   if (first.code == Code::E_OK) return first;
   const Error second = credit("bank-2");
   return second.code == Code::E_BANK ? first : second;
