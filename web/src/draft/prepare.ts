@@ -15,6 +15,7 @@ import {
 import { fromView, newDraft } from "circula/internal";
 import { thisNode } from "../api.ts";
 import { inOwnWords, pageError } from "../components/errors/explain.ts";
+import { canSignHere } from "../connection.ts";
 import { bytesOf, type SigningContext } from "./context.ts";
 import { createdBy, dependsOn } from "./created.ts";
 import type { DraftInput } from "./new_record.ts";
@@ -117,13 +118,17 @@ export async function prepare(
   }
 }
 
+/** A node's pages may not contact a connector, so they disprove no hazard. */
+const hazardsHere: typeof hazardsOf = async (outcome, chainId) =>
+  canSignHere ? hazardsOf(outcome, chainId) : (outcome.hazards ?? []);
+
 /** A dry run only reports a missing expectation, whereas the ledger refuses the record. */
 const asSubmitted =
   ({ chainId }: Draft) =>
   async (outcome: DryRun["records"][number]): Promise<typeof outcome> =>
     isAccepted(outcome) && outcome.missing_expectation
       ? { ...outcome, code: "E_CONFLICT", ...inOwnWords(words().unbound), effects: [], consequences: [] }
-      : { ...outcome, hazards: await hazardsOf(outcome, chainId) };
+      : { ...outcome, hazards: await hazardsHere(outcome, chainId) };
 
 /** Predicts a draft from a file or the inbox. The node refuses this to a signer whom the rules do not require. */
 export async function check(draft: Draft, signal?: AbortSignal): Promise<Prepared> {

@@ -27,7 +27,7 @@ const phoneScreens: Readonly<Record<string, number>> = {
   "overview-vendor-b": 2,
   catalogue: 3,
   "listing-x": 3.5,
-  income: 2.5,
+  income: 3.6,
   statements: 1.5,
 };
 

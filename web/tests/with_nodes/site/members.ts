@@ -37,7 +37,7 @@ async function addAccount(member: string, customer: Customer): Promise<Page> {
   const page = await startDevice(customer.mail);
   await visit(page, "#/sign-in");
   await follow(page, "开通网站账号");
-  await shows(page, "不会冒用您的签名");
+  await shows(page, "有可能以您的名义签署");
   await requestAccount(page, customer);
   // A clerk's device has no key with which to read the application.
   if (member === "exchange") await enterPassword(page, customer.password);

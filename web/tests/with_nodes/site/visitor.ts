@@ -56,7 +56,8 @@ export default function tests(): void {
     expect(await seller.getByRole("link", { name: mail }).getAttribute("href")).toBe(`mailto:${mail}`);
     await inspect(seller, "enquiry-received");
     await press(seller, "标为已答复并删除");
-    await shows(seller, "暂无待办");
+    await shows(seller, "待办事项");
+    await expect.poll(() => seller.getByRole("link", { name: "答复访客咨询" }).count()).toBe(0);
     await seller.context().close();
   });
 
