@@ -188,8 +188,12 @@ describe.skipIf(!program || !chromiumPath)("deals (needs CIRCULA_BIN)", { timeou
     const found = async () => [
       ...new Set(await links.evaluateAll((all) => all.map((a) => (a as HTMLAnchorElement).hash))),
     ];
+    // refunds.test.ts opens these dialogs, which explain a refusal themselves.
+    const isDialog = (href: string) => /^#\/deal\/ct-\w+\/(cancel|refund)/.test(href);
     const actionOf = (href: string) =>
-      /^#\/new\/\w+%20(\w+)|^#\/\w+\/[\w-]+\/(\w+)/.exec(href)?.slice(1).join("");
+      isDialog(href)
+        ? undefined
+        : /^#\/new\/\w+%20(\w+)|^#\/\w+\/[\w-]+\/(\w+)/.exec(href)?.slice(1).join("");
     await expect
       .poll(async () => (await found()).flatMap((href) => actionOf(href) ?? []).sort(), { timeout: waitMs })
       .toEqual(expected.sort());
