@@ -84,6 +84,7 @@ POST /v1/lost-records/{record}                          P  R  -  P  P  P  P  P  
 GET /v1/members-without-account                         P  P  +  P  P  P  P  P  P  S  S  S  S
 GET /v1/tasks                                           -  -  +  -  -  -  -  -  -  S  S  S  S
 POST /v1/tasks                                          -  R  -  -  -  -  -  -  R  S  S  S  S
+POST /v1/dismissals                                     -  R  -  -  -  -  -  -  R  S  S  S  S
 GET /v1/saved-sales/{title}                             +  +  -  -  -  -  -  -  -  S  S  S  S
 POST /v1/saved-sales/{title}                            -  R  -  -  -  -  -  -  R  S  S  S  S
 DELETE /v1/saved-sales/{title}                          -  R  -  -  -  -  -  -  R  S  S  S  S
@@ -236,6 +237,7 @@ class Access(PortalTest):
             "POST /v1/lost-records/{record}": post(f"/v1/lost-records/{lost}", {"answer": "Paid"}, "Receipt"),
             "GET /v1/members-without-account": get("/v1/members-without-account", "members"),
             "GET /v1/tasks": get("/v1/tasks", "Tidewater"),
+            "POST /v1/dismissals": post("/v1/dismissals", {"contract": "ct-" + "0" * 26}, "Tidewater"),
             "POST /v1/tasks": post("/v1/tasks", {"action": "credit_transfer"}, "Tidewater"),
             "GET /v1/applications": get("/v1/applications", "Tidewater"),
             "GET /v1/applications/{id}": get(f"/v1/applications/{application}", "Tidewater"),

@@ -106,7 +106,8 @@ class Documents(PortalTest):
 
     def test_only_the_parties_of_a_bank_account_open_its_details(self) -> None:
         self.file.write_text("HARBOUR_DATA|ICBC|622200004711")
-        self.seller.submit("provider", "payout-account register --bank ICBC --last-four 4711 --details", self.file)
+        registering = "payout-account register --exchange @exchange-a --bank ICBC --last-four 4711 --details"
+        self.seller.submit("provider", registering, self.file)
         self.digest = salted(self.file)
         self.provider.upload(self.file, salt=Path(f"{self.file}.salt").read_text().strip()).json
         accounts = f"payout_accounts/{self.seller.oid('provider')}@{self.seller.oid('exchange-a')}/CNY"

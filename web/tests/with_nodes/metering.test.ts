@@ -204,7 +204,6 @@ describe.skipIf(!program || !chromiumPath)(
         "contract amend",
         "usage count",
         "dispute open",
-        "dispute agree",
       ]);
       await count.click();
       expect(await seller.getByLabel("Milestone").inputValue()).toBe("2");
