@@ -49,7 +49,10 @@ export async function open(address: string, locale: string, offline = false): Pr
     ...(address.startsWith(portal ?? "") ? [host, ...(output.match(/http:\/\/[\d.:]+/g) ?? [])] : [portal]),
   ];
   page.on("request", (request) => {
-    if (!origins.includes(new URL(request.url()).origin)) complaints.push(`asked for ${request.url()}`);
+    const { origin, pathname } = new URL(request.url());
+    // Before signing, a page asks the seller's own connector whether it serves the product.
+    const checksHazard = pathname.startsWith("/v1/served/");
+    if (!origins.includes(origin) && !checksHazard) complaints.push(`asked for ${request.url()}`);
   });
   await page.goto(address);
   return page;
