@@ -9,6 +9,7 @@
 #include "node/api/parameters.h"
 #include "node/api/standing.h"
 #include "node/api/views.h"
+#include "node/imports/transfer_reference.h"
 
 namespace circula::node::api {
 namespace {
@@ -60,6 +61,7 @@ void put_fields(json::object& view, const Backend& backend, const SubjectKey& ke
   if (ledger::kind_of(key) == ledger::SubjectKind::kPayout && payout.ParseFromString(subject.fields)) {
     view["bank"] = bank_of_payout(backend, key, payout);
     view["paid_to"] = paid_to(backend, payout);
+    view["transfer_reference"] = imports::transfer_reference(ledger::first_id_in(key));
     put_freeze(view, backend, payout);
     const json::value standing = view.contains("frozen_by") ? "frozen" : view.at("fields").at("status");
     view["standing"] = standing;

@@ -156,6 +156,7 @@ std::vector<Schema> alternatives_of(const ledger::SubjectKindRow& kind) {
   if (kind.kind == ledger::SubjectKind::kPayout) {
     common.push_back({"bank", text(), false});
     common.push_back({"paid_to", named("PaidTo"), false});
+    common.push_back({"transfer_reference", text(), false});
     common.push_back({"frozen_by", named("FrozenBy"), false});
   }
   if (rows.size() <= 1) return {object({common})};
