@@ -1,6 +1,9 @@
 // GET /v1/reports/market and /v1/reports/tax: aggregates as of one height (docs/reference/api.md, "Reports").
 
 #include "crypto/try.h"
+#include "ledger/money/account.h"
+#include "ledger/money/account.pb.h"
+#include "ledger/values/organisation_code.h"
 #include "node/api/changed_subjects.h"
 #include "node/api/deal_readers.h"
 #include "node/api/parameters.h"
@@ -168,24 +171,42 @@ Result<boost::json::array> seller_totals(Context& context, const std::string& ex
   return rows;
 }
 
+// The bank already reads every account there.
+bool is_settlement_bank(const Backend& backend, const Caller& caller, const ledger::Venue& venue) {
+  return ledger::check_oid(venue.exchange) && venue.exchange != caller.oid() &&
+         parties_of_subject(backend, ledger::account_key(ledger::AccountKind::kBank, venue.exchange, venue))
+             .contains(caller.oid());
+}
+
 Answer tax_report(Context& context, const Request& request) {
   const Backend& backend = context.backend;
   const Caller caller = Caller::of(backend, request.caller);
   const std::string exchange = request.query_value("exchange").value_or(caller.oid());
+  const auto currency = request.query_value("currency");
   // Other callers may read only some of the sales, and a partial report would look complete.
   if (!caller.reads_everything() &&
+      !(currency && is_settlement_bank(backend, caller, {exchange, *currency})) &&
       !(exchange == caller.oid() && (caller.is_exchange() || caller.runs_node())))
     return error(Code::E_NOT_PARTY,
-                 "an exchange's tax report is available only to that exchange and to members who can read "
-                 "the whole ledger");
+                 "an exchange's tax report is available only to that exchange, to members who can read "
+                 "the whole ledger, and for one currency to its settlement bank");
   if (!read<ledger::proto::OrgState>(backend, ledger::org_key(exchange)))
     return error(Code::E_NOT_FOUND, "exchange must be the id of a registered organisation", "exchange");
+  if (currency &&
+      !read<ledger::proto::BankState>(backend, ledger::bank_key(ledger::Venue{exchange, *currency})))
+    return error(Code::E_NOT_FOUND, "exchange must be the id of an exchange that settles in the currency",
+                 "exchange");
   const std::uint64_t height = std::min(backend.final_checkpoint().height, backend.status().executed_height);
   CIRCULA_TRY(const auto block, backend.index().block(height));
   CIRCULA_TRY(const auto from, point_parameter(backend, request, "from", PointSense::kBound, 0));
   CIRCULA_TRY(const auto to, point_parameter(backend, request, "to", PointSense::kBound, UINT64_MAX));
   const std::uint64_t end = std::min(to, block ? block->size_after() : 0), first = std::min(from, end);
   CIRCULA_TRY(auto sellers, seller_totals(context, exchange, first, end));
+  if (currency) {
+    const auto others = std::ranges::remove_if(
+        sellers, [&](const boost::json::value& row) { return row.at("currency").as_string() != *currency; });
+    sellers.erase(others.begin(), others.end());
+  }
   return json_answer(
       {{"height", number_text(height)}, {"exchange", exchange}, {"sellers", std::move(sellers)}});
 }
@@ -211,6 +232,7 @@ Routes report_routes(const ContextPtr& context) {
        {"getTaxReport", "Report an exchange's sales and refunds by seller", "TaxReport"},
        queued(context, ReadQueue::kReport, tax, Reads::kFinal),
        {{"exchange", "the exchange's oid (default: the caller's organisation)"},
+        {"currency", "report only this currency; required from the settlement bank"},
         {"from", "start of the period: a month, a date, a time, height:N or a log size (default: genesis)"},
         {"to", "end of the period, exclusive (default: now)"}},
        {},

@@ -186,6 +186,15 @@ TEST_F(ApiReports, the_tax_report_rejects_other_callers_and_invalid_queries) {
   EXPECT_EQ(get("/v1/reports/tax?from=spring", "exchange").code(), "E_REQUEST");
 }
 
+TEST_F(ApiReports, the_settlement_bank_reads_the_tax_report_of_its_currency) {
+  const std::string path = "tax?exchange=" + exchange;
+  EXPECT_EQ(report(path + "&currency=CNY", "bank"), report(path, "exchange"));
+  for (const char* query : {"", "&currency=USD"})
+    EXPECT_EQ(get("/v1/reports/" + path + query, "bank").code(), "E_NOT_PARTY") << query;
+  EXPECT_EQ(get("/v1/reports/" + path + "&currency=CNY", "provider").code(), "E_NOT_PARTY");
+  EXPECT_EQ(get("/v1/reports/" + path + "&currency=cny", "exchange").code(), "E_NOT_FOUND");
+}
+
 TEST_F(ApiReports, reports_above_their_limits_fail) {
   api::ApiOptions limits{"1.2.3", {}, [this] { return now_ms; }, [](auto out) { crypto::random_bytes(out); }};
   limits.report_subjects_max = limits.report_entries_max = 3;
