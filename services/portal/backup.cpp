@@ -9,6 +9,7 @@
 #include "services/portal/closures.h"
 #include "services/portal/devices.h"
 #include "services/portal/mailed_codes.h"
+#include "services/portal/payment_runs.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -95,6 +96,10 @@ Result<service::Repeated> repeat_closures(const std::string& draft, const std::s
   CIRCULA_TRY(const auto store, Store::open(draft, owner));
   CIRCULA_TRY(const auto repeated,
               service::ClosureList(to).repeat(closures, std::bind_front(&close_again, std::ref(*store))));
+  CIRCULA_TRY(store->write([&](Sql& sql) -> Result<void> {
+    note_lost_payment_runs(sql);
+    return {};
+  }));
   CIRCULA_TRY(repeated.closures == 0 ? Result<void>() : store->purge(Store::Waits::kYes));
   return repeated;
 }

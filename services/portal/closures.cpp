@@ -9,6 +9,7 @@
 #include "services/portal/accounts.h"
 #include "services/portal/erasure.h"
 #include "services/portal/notices.h"
+#include "services/portal/payment_runs.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -73,6 +74,8 @@ Result<void> close_again(Store& store, const boost::json::object& closure) {
       lock_account(sql, id);
     } else if (kind == kClosedChannel) {
       remove_channel_again(sql, id);
+    } else if (kind == kClosedRun) {
+      store_payment_run(sql, closure);
     } else if (kind == "account") {
       erase_account_again(sql, id);
     } else if (const auto* erasable = std::ranges::find(kErasables, kind, &Erasable::option);

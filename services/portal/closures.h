@@ -1,5 +1,5 @@
-// The portal's closures: erasures, changed passwords and removed notice addresses (docs/reference/portal.md, "Restores").
-// A line has no secret and no mail address.
+// The portal's closures: erasures, changed passwords, removed notice addresses and payment runs
+// (docs/reference/portal.md, "Restores"). A line has no secret and no mail address.
 #pragma once
 
 #include "services/common/closure_list.h"

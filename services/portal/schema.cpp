@@ -110,6 +110,13 @@ END;
 CREATE TABLE IF NOT EXISTS dismissed (
   buyer TEXT, contract TEXT, since_ms INTEGER NOT NULL, PRIMARY KEY (buyer, contract)) STRICT, WITHOUT ROWID;
 
+-- The payouts that a settlement bank has downloaded for payment. Those of one run have the same time.
+CREATE TABLE IF NOT EXISTS payment_runs (
+  payout TEXT PRIMARY KEY, run_ms INTEGER NOT NULL, public_key TEXT NOT NULL) STRICT, WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS payment_runs_by_time ON payment_runs (run_ms);
+-- The time of the last restore, or 0.
+CREATE TABLE IF NOT EXISTS lost_payment_runs AS SELECT 0 AS restored_s;
+
 -- Notices that were part of a refused message. Each is now sent alone.
 CREATE TABLE IF NOT EXISTS refused_notices (
   id INTEGER PRIMARY KEY REFERENCES notices ON DELETE CASCADE,

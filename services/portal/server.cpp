@@ -23,6 +23,7 @@
 #include "services/portal/notice_queue.h"
 #include "services/portal/notices.h"
 #include "services/portal/own_tasks.h"
+#include "services/portal/payment_runs.h"
 #include "services/portal/postman.h"
 #include "services/portal/preferences.h"
 #include "services/portal/saved_sales.h"
@@ -85,9 +86,9 @@ class Server {
 
   Result<void> listen(std::vector<node::Route> table, const std::string& policy_path) {
     node::HttpOptions options = portal_http_options(site_, bodies_);
-    std::vector groups{&document_routes,   &thread_routes,     &application_routes,
-                       &preference_routes, &invoice_routes,    &lost_record_routes,
-                       &own_task_routes,   &saved_sale_routes, &visitor_enquiry_routes};
+    std::vector groups{&document_routes,        &thread_routes,      &application_routes, &preference_routes,
+                       &invoice_routes,         &lost_record_routes, &own_task_routes,    &saved_sale_routes,
+                       &visitor_enquiry_routes, &payment_run_routes};
     if (site_.config.has_site) {
       groups.push_back(&account_routes);
       CIRCULA_TRY(add_web_pages(options, site_.config, policy_path));

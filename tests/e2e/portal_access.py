@@ -77,6 +77,8 @@ GET /v1/invoice-details                                 +  +  -  -  -  -  -  -  
 GET /v1/invoice-details         contract                +  +  +  P  P  P  P  P  P  S  S  S  S
 GET /v1/invoice-details         unknown contract        P  P  P  P  P  P  P  P  P  S  S  S  S
 POST /v1/invoice-details                                +  R  +  +  +  +  +  +  R  S  S  S  S
+GET /v1/payment-runs                                    +  +  P  P  P  P  P  P  P  S  S  S  S
+POST /v1/payment-runs                                   P  R  P  P  P  P  P  P  R  S  S  S  S
 POST /v1/lost-records                                   Q  R  Q  Q  Q  Q  Q  Q  R  S  S  S  S
 GET /v1/lost-records                                    +  +  +  -  -  -  -  -  -  S  S  S  S
 GET /v1/lost-records/{record}                           +  +  +  P  P  P  P  P  P  S  S  S  S
@@ -199,6 +201,8 @@ class Access(PortalTest):
         self.assertEqual(buyer.post("/v1/invoice-details", details).outcome, "E_REQUEST")
         details["taxpayer_number"] = self.seller.oid("buyer")
         buyer.post("/v1/invoice-details", details).json
+        payout = seller.submit("buyer", "payout order --exchange @exchange-a --amount 1.00 --account 4711")
+        self.portal.member("bank", "finance").post("/v1/payment-runs", {"payouts": [payout]}).json
         lost = "ab" * 32
         self.portal.sql(f"INSERT INTO lost_records VALUES ('{lost}', '{seller.oid('buyer')}', 1, 1, 1, '', 'Receipt')")
         sale, visitor = f"/v1/saved-sales/{self.offer.product}", f"/v1/enquiries/{lost}"
@@ -231,6 +235,8 @@ class Access(PortalTest):
             "GET /v1/invoice-details contract": get(f"/v1/invoice-details?contract={self.contract}", "Harbour Bank"),
             "GET /v1/invoice-details unknown contract": get(f"/v1/invoice-details?contract={unknown}", "Harbour Bank"),
             "POST /v1/invoice-details": post("/v1/invoice-details", details | {"bank": "City Bank"}, "City Bank"),
+            "GET /v1/payment-runs": get(f"/v1/payment-runs?payouts={payout}", "in_run"),
+            "POST /v1/payment-runs": post("/v1/payment-runs", {"payouts": [payout]}, "run_ms"),
             "POST /v1/lost-records": post("/v1/lost-records", b"no receipt", lost),
             "GET /v1/lost-records": get("/v1/lost-records", lost),
             "GET /v1/lost-records/{record}": get(f"/v1/lost-records/{lost}", "Receipt"),
