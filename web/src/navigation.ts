@@ -98,7 +98,7 @@ const linksByKind: Readonly<Record<string, readonly Link[]>> = {
     "security",
   ],
   registrar: ["titles", "pledges", "records"],
-  bank: ["deposits", "payouts", "clearing", "pledges", "records"],
+  bank: ["month", "deposits", "payouts", "clearing", "pledges", "records"],
   regulator: supervisor,
   auditor: supervisor,
   arbitrator: ["disputes", "records"],

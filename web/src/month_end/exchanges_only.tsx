@@ -5,10 +5,15 @@ import { type MemberPageProps, membersOnly } from "../components/members_only.ts
 import { PageHeader } from "../components/PageHeader.tsx";
 import { words } from "./words.ts";
 
+export const NotForReader = ({ title }: { title: string }) => (
+  <PageHeader title={title} actions={<Button href={to("")}>{words().home}</Button>} />
+);
+
 export const exchangesOnly = (Page: ComponentType<MemberPageProps>) =>
-  membersOnly((props) => {
-    if (props.who.kinds.includes("exchange")) return <Page {...props} />;
-    return (
-      <PageHeader title={words().exchangesOnly} actions={<Button href={to("")}>{words().home}</Button>} />
-    );
-  });
+  membersOnly((props) =>
+    props.who.kinds.includes("exchange") ? (
+      <Page {...props} />
+    ) : (
+      <NotForReader title={words().exchangesOnly} />
+    ),
+  );

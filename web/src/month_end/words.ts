@@ -3,6 +3,7 @@ import { inBothLanguages } from "../language.ts";
 export const words = inBothLanguages(
   {
     exchangesOnly: "This page is for exchanges",
+    ownBankOnly: "This page is for an exchange and its settlement bank",
     home: "Go to home page",
     reconcile: (month: string) => `Reconcile ${month}`,
     position: (day: string) => `Month-end position as of ${day}`,
@@ -14,12 +15,19 @@ export const words = inBothLanguages(
       "The proof covers the expected bank balance. Its breakdown, the open items and the movements used for reconciliation are unverified.",
     expected: "Expected bank balance",
     tooMany: "Too many items to total",
-    tabs: { bank: "Reconciliation", open: "Open items", funds: "Balance breakdown", clearing: "Clearing" },
+    tabs: {
+      bank: "Reconciliation",
+      open: "Open items",
+      funds: "Balance breakdown",
+      clearing: "Clearing",
+      tax: "Tax report",
+    },
 
     movements: "View movements",
     contractOf: "Contract, by buyer",
     parts: {
       available: "Available to members",
+      rest: "Other funds of members",
       held: "Held for contracts",
       transit: "Payouts in transit",
       suspense: "In suspense",
@@ -51,6 +59,7 @@ export const words = inBothLanguages(
   },
   {
     exchangesOnly: "本页仅供数据交易机构使用",
+    ownBankOnly: "本页仅供数据交易机构及其结算银行使用",
     home: "返回首页",
     reconcile: (month) => `${month}对账`,
     position: (day) => `月末对账情况，截至${day}`,
@@ -61,12 +70,13 @@ export const words = inBothLanguages(
     covers: "证明涵盖银行账户账面余额。余额构成、未结事项和用于对账的明细由节点报告，未经验证。",
     expected: "银行账户账面余额",
     tooMany: "数据过多，无法汇总",
-    tabs: { bank: "银行对账", open: "未结事项", funds: "余额构成", clearing: "清算" },
+    tabs: { bank: "银行对账", open: "未结事项", funds: "余额构成", clearing: "清算", tax: "涉税报表" },
 
     movements: "查看收支明细",
     contractOf: "合同（按买方）",
     parts: {
       available: "成员可用资金",
+      rest: "成员的其他资金",
       held: "合同预留款项",
       transit: "在途出金",
       suspense: "暂存资金",

@@ -131,5 +131,11 @@ export const maxBatch = 50;
 export const canBatch = ({ next, frozen_by, approval, isDisputed }: Task) =>
   isRoutine(next.action) && !isDisputed && !next.blocked && !frozen_by && !approval;
 
+/** The seller can now attach the invoice of this delivery. */
+export const awaitsInvoice = ({ next, fields, approval, isDisputed }: Task, seller: string) =>
+  ["settle", "send_invoice"].includes(next.action) &&
+  fields.seller === seller &&
+  !(isDisputed || next.blocked || approval);
+
 export const batchAddress = (action: string, keys: readonly string[]) =>
   to("tasks", "batch", action, { of: keys.slice(0, maxBatch).join(",") });

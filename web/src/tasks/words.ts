@@ -6,6 +6,10 @@ export const words = inBothLanguages(
     otherActions: {
       listing_changes: "Approve listing changes",
     },
+    paymentRun: "Payment run",
+    toPay: (count: number) => `Payouts to pay or confirm: ${count}`,
+    attachInvoices: "Attach invoices",
+    toInvoice: (count: number) => `Deliveries awaiting your invoice: ${count}`,
     actor: "Assigned to",
     type: "Task type",
     viewAll: (count: number) => `View all (${count})`,
@@ -57,6 +61,10 @@ export const words = inBothLanguages(
     otherActions: {
       listing_changes: "审批挂牌变更",
     },
+    paymentRun: "付款批次",
+    toPay: (count) => `${count} 笔出金待支付或确认`,
+    attachInvoices: "批量提交发票",
+    toInvoice: (count) => `${count} 笔交付待开票`,
     actor: "办理方",
     type: "事项类型",
     viewAll: (count) => `查看全部（${count}）`,

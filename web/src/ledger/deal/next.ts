@@ -5,7 +5,7 @@ import { allPages } from "../all_pages.ts";
 export type Next = Shape<"Task">;
 
 export interface TaskSubject<Fields>
-  extends Pick<Shape<"PayoutSubject">, "frozen_by" | "paid_to" | "bank" | "standing"> {
+  extends Pick<Shape<"PayoutSubject">, "frozen_by" | "paid_to" | "bank" | "standing" | "transfer_reference"> {
   readonly subject: string;
   readonly kind: string;
   readonly id: string;

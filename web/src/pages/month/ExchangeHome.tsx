@@ -22,7 +22,7 @@ const currency = "CNY";
 export default exchangesOnly(({ who }) => {
   const say = words();
   const loaded = useLoaded(
-    (signal) => loadBooks({ exchange: who.oid, month: undefined, currency }, signal),
+    (signal) => loadBooks({ exchange: who.oid, isBank: false, month: undefined, currency }, signal),
     [],
   );
   const books = loaded.value;

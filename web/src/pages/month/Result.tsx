@@ -1,6 +1,5 @@
 import { isoDate } from "circula/tables";
 import { Download } from "lucide-preact";
-import { to } from "../../address.ts";
 import { Banner } from "../../components/Banner.tsx";
 import { Button } from "../../components/Button.tsx";
 import { Section } from "../../components/Layout.tsx";
@@ -11,6 +10,7 @@ import { nameOf } from "../../ledger/names.ts";
 import { words } from "../../month_end/bank_words.ts";
 import { isoMoment } from "../../time.ts";
 import { differenceColumns } from "./difference_columns.tsx";
+import { monthAddress } from "./load.ts";
 import { matchesOf, notesOf, type Outcome, summaryOf, verdictOf } from "./outcome.ts";
 
 const tones = { reconciled: "valid", differs: "down", partial: "warning", needsBalance: "pending" } as const;
@@ -56,7 +56,7 @@ export function Result({ of }: { of: Outcome }) {
     ];
     downloadText(`reconciliation-${month}.csv`, "text/csv", csvText(rows));
   };
-  const earlier = to("month", isoDate(period.first - 1).slice(0, 7), { currency: books.currency });
+  const earlier = monthAddress(books, {}, isoDate(period.first - 1).slice(0, 7));
   const actions = [
     comparison.openingDiffers && <Button href={earlier}>{say.openPrevious}</Button>,
     <Button kind="primary" icon={Download} onClick={download}>

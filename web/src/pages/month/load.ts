@@ -1,6 +1,7 @@
 // The books of an exchange as they stood at the end of a month, and what was open then.
 
 import type { Shape } from "circula";
+import { to } from "../../address.ts";
 import { sum } from "../../amount.ts";
 import type { RelatedSubject } from "../../api_types.ts";
 import { owedBefore } from "../../clearing/load.ts";
@@ -36,6 +37,8 @@ export interface Books {
   readonly isOver: boolean;
   readonly exchange: string;
   readonly currency: string;
+  /** The reader is the settlement bank. It cannot read contracts or holds, so `parts.available` includes held funds. */
+  readonly isBank: boolean;
   /** Not in the month any more; for the present month the present. */
   readonly endMs: number;
   readonly nowMs: number;
@@ -63,12 +66,13 @@ export interface Books {
 interface Asked {
   readonly exchange: string;
   readonly currency: string;
+  readonly isBank: boolean;
   /** "2026-05"; without one the month that is being closed. */
   readonly month: string | undefined;
 }
 
 export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Books> {
-  const { exchange, currency } = asked;
+  const { exchange, currency, isBank } = asked;
   const nowMs = await ledgerTime(signal);
   const month = asked.month ?? closingMonth(nowMs);
   const dayAfter = boundsOf(month).to;
@@ -78,10 +82,10 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
   const related = <Fields>(kind: string) =>
     openAndRecent<Fields>(exchange, kind, isOver ? endMs : undefined, signal);
   const [pending, allAccounts, contracts, holds, payouts] = await Promise.all([
-    openContracts(exchange, signal),
+    isBank ? new Map<string, never>() : openContracts(exchange, signal),
     allPages<Account>(`/v1/related?to=org/${exchange}&kind=account&limit=1000`, signal),
-    related<Contract>("contract"),
-    related<Hold["fields"]>("hold"),
+    isBank ? [] : related<Contract>("contract"),
+    isBank ? [] : related<Hold["fields"]>("hold"),
     related<Payout>("payout"),
   ]);
   const isHere = (one: { exchange: string; currency: string }) =>
@@ -126,6 +130,7 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
     isOver,
     exchange,
     currency,
+    isBank,
     endMs,
     nowMs,
     pending,
@@ -141,6 +146,9 @@ export async function loadBooks(asked: Asked, signal: AbortSignal): Promise<Book
     },
   };
 }
+
+export const monthAddress = ({ exchange, currency, isBank, month }: Books, query = {}, other = month) =>
+  to("month", other, { currency, ...(isBank && { exchange }), ...query });
 
 export async function openContracts(exchange: string, signal: AbortSignal): Promise<Books["pending"]> {
   const contracts = await loadTasks<Contract>({ of: `org/${exchange}`, kind: "contract" }, signal);

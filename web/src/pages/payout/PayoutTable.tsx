@@ -3,15 +3,25 @@ import { to } from "../../address.ts";
 import type { RelatedSubject, Who } from "../../api_types.ts";
 import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
+import { lazy } from "../../components/lazy.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
-import { amountColumn, dateColumn, linkedColumn, organisationColumn } from "../../ledger/columns.tsx";
+import {
+  amountColumn,
+  dateColumn,
+  linkedColumn,
+  organisationColumn,
+  textColumn,
+} from "../../ledger/columns.tsx";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { Status, statusColumn } from "../../ledger/Status.tsx";
 import { standingOf } from "../../ledger/standing.ts";
 import { words } from "./words.ts";
 
-export type Payout = RelatedSubject<Shape<"PayoutState">> & Pick<Shape<"PayoutSubject">, "frozen_by">;
+export type Payout = RelatedSubject<Shape<"PayoutState">> &
+  Pick<Shape<"PayoutSubject">, "frozen_by" | "bank" | "transfer_reference">;
+
+const InRun = lazy(() => import("./run/InRun.tsx"), { isQuiet: true });
 
 interface Props {
   readonly payouts: readonly Payout[];
@@ -50,13 +60,18 @@ export function PayoutTable({ payouts, more, who, actions, allowsLateReturn }: P
     amountColumn(say.amount, ({ fields }) => fields.amount_minor),
     {
       ...status,
-      show: (payout) =>
+      show: (payout) => [
         payout.frozen_by ? (
           <Badge tone="frozen">{say.accountFrozen}</Badge>
         ) : (
           <Status of={standingOf(payout)} />
         ),
+        payout.fields.status === "ordered" && [payout.bank, payout.fields.payee].includes(who.oid) && (
+          <InRun id={payout.id} exchange={payout.fields.exchange} />
+        ),
+      ],
     },
+    { ...textColumn(say.transferReference, (payout) => payout.transfer_reference ?? ""), isMinor: true },
     {
       ...dateColumn(say.completed, ({ fields }) => Number(fields.ended_at_s) * 1000 || undefined),
       isMinor: true,

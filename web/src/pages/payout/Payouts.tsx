@@ -19,6 +19,7 @@ import { type Payout, PayoutTable } from "./PayoutTable.tsx";
 import { words } from "./words.ts";
 
 const BankAccounts = lazy(() => import("./BankAccounts.tsx"));
+const PaymentRun = lazy(() => import("./run/PaymentRun.tsx"));
 
 function Payouts({ who }: MemberPageProps) {
   const say = words();
@@ -48,11 +49,12 @@ function Payouts({ who }: MemberPageProps) {
             at={String(nowMs)}
             actions={
               isBank ? (
-                pending.length > 0 && (
-                  <Button kind="primary" href={to("tasks", { action: "pay" })}>
-                    {say.confirmAll}
-                  </Button>
-                )
+                pending.length > 0 && [
+                  <Button href={to("tasks", { action: "pay" })}>{say.confirmAll}</Button>,
+                  <Button kind="primary" href={to("payouts", "run")}>
+                    {say.paymentRun}
+                  </Button>,
+                ]
               ) : (
                 <Button kind="primary" href={to("payout")}>
                   {say.requestPayout}
@@ -134,4 +136,6 @@ function Totals({ payouts }: { payouts: readonly Payout[] }) {
   );
 }
 
-export default membersOnly(Payouts);
+export default membersOnly((props) =>
+  props.path[0] === "run" ? <PaymentRun {...props} /> : <Payouts {...props} />,
+);

@@ -12,6 +12,7 @@ import { words as dealWords } from "../../ledger/deal/words.ts";
 import { actionName, taskColumns, tasksCsv } from "../../tasks/columns.tsx";
 import {
   addressOf,
+  awaitsInvoice,
   batchAddress,
   canBatch,
   itemKey,
@@ -26,7 +27,13 @@ import { dayMs } from "../../time.ts";
 
 const weekMs = 7 * dayMs;
 
-export function TaskList({ queue: { tasks, toDo, nowMs }, filter }: { queue: ToDoQueue; filter: string }) {
+interface Props {
+  readonly queue: ToDoQueue;
+  readonly reader: string;
+  readonly filter: string;
+}
+
+export function TaskList({ queue: { tasks, toDo, nowMs }, reader, filter }: Props) {
   const say = words();
   const optional = tasks.filter(({ next, approval }) => next.optional && !approval);
   const dueSoon = toDo.filter(({ next }) => !next.overdue && Number(next.due_ms) <= nowMs + weekMs);
@@ -45,6 +52,11 @@ export function TaskList({ queue: { tasks, toDo, nowMs }, filter }: { queue: ToD
   // They would bury all other work.
   const changes = withAction("listing_changes");
   const isBundled = (task: Task) => !current && changes.length > 1 && changes.includes(task);
+  const payouts = withAction("pay").filter(({ approval }) => !approval).length;
+  const invoices = tasks.filter((task) => awaitsInvoice(task, reader)).length;
+  const shortcut = (title: string, label: string, href: string) => (
+    <Banner tone="pending" title={title} actions={<Button href={href}>{label}</Button>} />
+  );
   const choose = (action: string) => location.assign(action ? to("tasks", { action }) : to("tasks"));
   return (
     <>
@@ -58,6 +70,8 @@ export function TaskList({ queue: { tasks, toDo, nowMs }, filter }: { queue: ToD
           <Select label={say.type} value={current} options={options} onChange={choose} />
         </FilterBar>
       )}
+      {payouts > 0 && shortcut(say.toPay(payouts), say.paymentRun, to("payouts", "run"))}
+      {invoices > 1 && shortcut(say.toInvoice(invoices), say.attachInvoices, to("tasks", "invoices"))}
       {changes.length > 1 && (!current || current === "listing_changes") && (
         <Banner
           tone="pending"

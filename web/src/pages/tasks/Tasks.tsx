@@ -18,6 +18,7 @@ import { InNotice } from "./InNotice.tsx";
 import { TaskList } from "./TaskList.tsx";
 
 const OpenTasks = lazy(() => import("./form/OpenTasks.tsx"));
+const Invoices = lazy(() => import("./form/Invoices.tsx"));
 const Awaited = lazy(() => import("./Awaited.tsx"));
 const ListingChanges = lazy(() => import("../../requests/ListingChanges.tsx"));
 const Request = lazy(() => import("../../requests/Request.tsx"));
@@ -35,7 +36,8 @@ export default membersOnly((props) => {
 /** Loads once, because a refresh would remove the result of a form as soon as its task is complete. */
 function Form(props: MemberPageProps) {
   const queue = useLoaded((signal) => loadQueue(props.who.oid, signal), []);
-  const View = props.path[0] === "listing_changes" ? ListingChanges : OpenTasks;
+  const [name] = props.path;
+  const View = name === "listing_changes" ? ListingChanges : name === "invoices" ? Invoices : OpenTasks;
   return <Answer of={queue}>{(value) => <View {...props} queue={value} />}</Answer>;
 }
 
@@ -57,7 +59,7 @@ function Queue({ who, query }: MemberPageProps) {
           {view === "own" ? (
             <>
               {homeOf(who) === "tasks" && <FirstSteps who={who} />}
-              <TaskList queue={queue} filter={query.get("action") ?? ""} />
+              <TaskList queue={queue} reader={who.oid} filter={query.get("action") ?? ""} />
               {who.kinds.includes("registrar") && <InNotice registrar={who.oid} nowMs={queue.nowMs} />}
             </>
           ) : (

@@ -1,3 +1,4 @@
+import type { DraftInput } from "../../draft/new_record.ts";
 import type { FormKind } from "../../forms/catalogue.ts";
 import type { Input, Values } from "../../forms/model.ts";
 import type { Item } from "./items.ts";
@@ -12,6 +13,8 @@ export interface TaskResponse {
   readonly kind: FormKind;
   /** The organisation that must sign, if the reader only prepares the record. */
   readonly author?: string | undefined;
+  /** Set if the node refuses the reader a dry run, which would name the signers. */
+  readonly unrehearsed?: Pick<DraftInput, "signers" | "skipsDryRun">;
   readonly fixed: Values;
   readonly initial?: Values;
   /** Required inputs that a batch fills in once. */

@@ -239,9 +239,11 @@ const responders: Readonly<Record<string, Responder>> = {
       shared: [`${name}.score_ppm`],
       each: name === "reject" ? ["findings"] : [],
     })),
-  send_invoice: (item) => [
-    { ...settlement(item), name: "sendInvoice", author: stateOf(item, "contract")?.exchange },
-  ],
+  send_invoice: (item) => {
+    const author = stateOf(item, "contract")?.exchange ?? "";
+    const unrehearsed = { signers: [{ oid: author, usages: ["finance"], count: 1 }], skipsDryRun: true };
+    return [{ ...settlement(item), name: "sendInvoice", author, unrehearsed }];
+  },
   close_period: ({ id, next: { scope } }) => [
     { kind: "close", fixed: { agreement: id, from_s: scope?.from, to_s: scope?.to } },
   ],

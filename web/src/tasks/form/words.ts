@@ -23,6 +23,14 @@ export const words = inBothLanguages(
     forAll: (count: number) => `For all items (${count})`,
     item: (number: number) => `Item ${number}`,
     sameReference: (number: number) => `Same as item ${number}. Each payout needs its own bank reference.`,
+    run: {
+      paymentRun: "Payment run",
+      none: "No payment run contains this payout yet. Pay it with a run, so that a colleague cannot pay it too.",
+      inRun: (at: string) =>
+        `This payout is in the payment run of ${at}. Do not transfer it again. If the money left the account and came back, record it as paid, and then record its return.`,
+      unknown:
+        "The portal cannot tell whether a payment run contains this payout. Check with your colleagues and the bank before you transfer it.",
+    },
     bankDetails: {
       matches: "Matches the registration",
       differs:
@@ -94,7 +102,8 @@ export const words = inBothLanguages(
       agreedPrice: "Agreed price",
       account: "Bank account",
       unregistered:
-        "The request contains only a digest (a digital fingerprint). Pay to the account in your own records.",
+        "Not registered, so no payment run can contain this payout. Ask the payee for the account, or return the payout.",
+      transferReference: "Transfer reference",
       withdrawn: "(withdrawn after the request)",
       method: "Delivery method",
       split: "Revenue split",
@@ -182,7 +191,7 @@ export const words = inBothLanguages(
       start:
         "This is the first of two steps. After signing, send the data to the buyer outside the ledger; the next task records the delivery as finished.",
       accept: "Acceptance is final, and allows the exchange to pay the seller.",
-      paid: "Make the transfer in your banking system first, then record it here.",
+      paid: "Record this only after the bank has made the transfer.",
       takeOver: "First establish whether the former bank has already transferred the money.",
       publish:
         "You can issue the certificate when the notice period ends. Your to-do list then shows the date.",
@@ -206,6 +215,13 @@ export const words = inBothLanguages(
     forAll: (count) => `适用于全部 ${count} 项`,
     item: (number) => `第 ${number} 项`,
     sameReference: (number) => `与第 ${number} 项相同。请填写本笔出金的银行流水号。`,
+    run: {
+      paymentRun: "付款批次",
+      none: "该笔出金尚未列入付款批次。请通过批次付款，以免同事重复支付。",
+      inRun: (at) =>
+        `该笔出金已列入 ${at} 的付款批次，请勿再次转账。如款项转出后被退回，请先登记为已支付，再登记退汇。`,
+      unknown: "门户无法确认该笔出金是否已列入付款批次。转账前请先向同事和银行核实。",
+    },
     bankDetails: {
       matches: "与登记内容一致",
       differs: "账户信息与登记内容不一致。请勿确认该账户或向其付款，并通过可信渠道联系该成员。",
@@ -272,7 +288,8 @@ export const words = inBothLanguages(
       period: "期间",
       agreedPrice: "协商价格",
       account: "银行账户",
-      unregistered: "申请中只有账户的摘要（数字指纹），请向收款方的预留账户出金。",
+      unregistered: "账户未登记，该笔出金无法列入付款批次。请向收款方核实账户，或退回出金。",
+      transferReference: "转账附言",
       withdrawn: "（申请后已撤销）",
       method: "交付方式",
       split: "收益分配",
@@ -352,7 +369,7 @@ export const words = inBothLanguages(
       hold: "验收通过后，款项才会支付给卖方。",
       start: "交付分两步：先签署开始交付，再在账本之外向买方传送数据，并通过下一项待办登记完成交付。",
       accept: "验收后不可撤回，数据交易机构即可向卖方结算。",
-      paid: "请先在银行系统中完成出金，再在此登记。",
+      paid: "请在银行完成转账后再登记。",
       takeOver: "请先核实原结算银行是否已经出金。",
       publish: "公示期满后即可核发登记凭证。",
     },

@@ -4,6 +4,7 @@ import { digestOf } from "../../../forms/reference.ts";
 import { type Item, stateOf } from "../../../tasks/form/items.ts";
 import { words } from "../../../tasks/form/words.ts";
 import { PayoutDetails } from "./BankDetails.tsx";
+import { RunNotice } from "./RunNotice.tsx";
 
 interface Props {
   readonly item: Item;
@@ -17,9 +18,15 @@ export const accountDiffers = (item: Item, text = "") =>
 /** Shows a registered account's details, or compares the bank's own with the account typed in a payout request. */
 export function AccountCheck({ item, text, onText }: Props) {
   const say = words().accountCheck;
-  const account = stateOf(item, "payout")?.account;
+  const { account, exchange = "" } = stateOf(item, "payout") ?? {};
   const lastFour = item.next.action === "pay" && item.paid_to?.last_four;
-  if (lastFour) return <PayoutDetails subject={item.subject} lastFour={lastFour} />;
+  if (lastFour)
+    return (
+      <>
+        <RunNotice id={item.id} exchange={exchange} />
+        <PayoutDetails subject={item.subject} lastFour={lastFour} />
+      </>
+    );
   if (!account?.digest || account.salted) return null;
   const matches = digestOf(text)?.digest === account.digest;
   return (

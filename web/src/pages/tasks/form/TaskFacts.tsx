@@ -73,6 +73,7 @@ export function TaskFacts({ item, isBrief }: { item: Item; isBrief?: boolean }) 
     ],
     [say.agreedPrice, item.agreedMinor && <strong>{money(item.agreedMinor, currency)}</strong>],
     [say.account, account],
+    [say.transferReference, item.transfer_reference],
     ...sharingRows(item),
     [
       securityWords()[Number(next.occasion) ? "year" : "cause"],

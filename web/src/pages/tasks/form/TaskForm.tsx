@@ -80,6 +80,7 @@ export function TaskForm({ items, entries: all, by }: Props) {
           records={[...before, ...batch.draft.records]}
           entered={[...before.map(() => []), ...batch.draft.entered]}
           by={entries[0]?.response.author ?? by}
+          {...entries[0]?.response.unrehearsed}
           onAccepted={() => setDone(true)}
           onward={onward}
         />
