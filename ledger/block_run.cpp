@@ -468,7 +468,11 @@ Result<void> BlockRun::check_draft_current(const SignedRecord& draft, const std:
       std::ranges::count(execution.touched_of_parties(), SubjectKind::kSeizure, kind_of) != 0)
     return {};
   if (!run.missing_expectation.empty()) return outdated_draft(execution, state_);
-  return !done && done.error().code == Code::E_CONFLICT ? done : Result<void>();
+  if (done) return {};
+  const Code code = done.error().code;
+  const bool moves_money = draft.fields.type() == 18 || draft.fields.type() == 29;  // FUNDS_IN and PAYOUT
+  const bool is_done = code == Code::E_BANK_REF || (code == Code::E_DUPLICATE && moves_money);
+  return code == Code::E_CONFLICT || is_done ? done : Result<void>();
 }
 
 BlockRun::Effects BlockRun::commit(Execution& execution, ByteView salt_seed, proto::IndexedEntry& row) {

@@ -31,7 +31,8 @@ class BlockRun {
   [[nodiscard]] DryRun dry_record(const SignedRecord& record, const LogIndex* explaining,
                                   const MonthlyContracts& monthly = {});
 
-  // E_CONFLICT if the draft is outdated, and `reader` must sign it. Keeps nothing.
+  // If `reader` must sign the draft: E_CONFLICT if it is outdated, or another error if its payment is already recorded.
+  // Keeps nothing.
   [[nodiscard]] Result<void> check_draft_current(const SignedRecord& draft, const std::string& reader);
 
   [[nodiscard]] const crypto::CompactRange& log() const { return log_; }

@@ -33,7 +33,8 @@ std::optional<TaskList> run_task_rules(const Rules& rules, const SubjectKey& key
   return list;
 }
 
-// An outdated draft can never succeed, so its requester gets the only task.
+// An outdated draft can never succeed, so its requester gets the only task. A payment that another record has made,
+// as after a colleague took the request over, needs none.
 void replace_tasks_of_void_draft(BlockState& state, const ChainContext& chain, TaskList& list) {
   proto::ApprovalState approval;
   if (list.type != proto::ApprovalState::descriptor() || list.tasks.empty() ||
@@ -44,7 +45,9 @@ void replace_tasks_of_void_draft(BlockState& state, const ChainContext& chain, T
   if (!draft.fields.ParseFromString(approval.draft())) return;
   const auto current =
       BlockRun(state, chain, {}, 0, chain.time_ms).check_draft_current(draft, approval.requester());
-  if (!current)
+  if (current) return;
+  list.tasks.clear();
+  if (current.error().code == Code::E_CONFLICT)
     list.tasks = {{.action = "redraft", .actors = {approval.requester()}, .cause = current.error()}};
 }
 

@@ -32,7 +32,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: "shell", tags: ["$initial"] },
-            { name: "common", minShareCount: 43 },
+            { name: "common", minShareCount: 48 },
           ],
           inlineChunks: { maxSize: 12_000, maxDuplicatedSize: 100_000 },
         },

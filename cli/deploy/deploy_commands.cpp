@@ -8,6 +8,7 @@
 #include "cli/deploy/outside_check.h"
 #include "cli/deploy/provision.h"
 #include "cli/deploy/restart.h"
+#include "cli/deploy/staff.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
 #include "client/text/quoted_text.h"
@@ -22,14 +23,19 @@ std::string founding_text(const Deployment& deployment) {
   std::string text =
       tr("Founded {}\n", deployment.description.origin) +
       aligned_rows({{tr("fingerprint"), inventory.genesis->fingerprint()},
-                    {tr("staff's keys"), deployment.home.path("keys")},
+                    {tr("operator's keys"), deployment.home.path("keys")},
                     {tr("spare officer key"), tr("{} (move it offline)", inventory.path("spare"))}}) +
       tr("Keep an encrypted copy of {} and {} elsewhere. Without them, no backup can be read.\n",
          inventory.directory, deployment.home.directory) +
       tr("\nLimitations of this chain\n");
   for (const Gap& gap : founding_gaps(inventory.genesis->message()))
     text += "  - " + shown_sentence(translated(gap.what)) + "\n";
-  return text;
+  std::vector<std::vector<std::string>> codes;
+  for (const Person& person : deployment.description.staff) {
+    if (person.file) codes.push_back({person.name, person.role, person.code()});
+  }
+  if (codes.empty()) return text;
+  return text + tr("\nBefore you install, compare each code with its owner:\n") + aligned_rows(codes);
 }
 
 std::string changes_text(const Inventory& inventory, const std::vector<FileChange>& changes) {
@@ -57,8 +63,7 @@ std::string steps_text(Shell& shell, const std::vector<LedgerStep>& steps, boost
   return text.empty() ? "" : tr("\nThe ledger needs these changes:\n") + text;
 }
 
-std::string installation_text(Shell& shell, const Deployment& deployment,
-                              const std::vector<FileChange>& changes) {
+std::string installation_text(const Deployment& deployment, const std::vector<FileChange>& changes) {
   const Inventory& inventory = deployment.inventory;
   const auto has_changed = [&](const std::string& directory) {
     return std::ranges::any_of(changes,
@@ -78,9 +83,7 @@ std::string installation_text(Shell& shell, const Deployment& deployment,
       files += "  " + inventory.path(one.path) + "\n";
   }
   return (files.empty() ? "" : tr("\nSend each institution its file:\n") + files) +
-         (hosts.empty() ? "" : tr("\nInstall these hosts, one after the other:\n") + hosts) +
-         tr("\nThen check the deployment:\n  {}\n",
-            shell.next_command({"deploy", "check", deployment.description.path}));
+         (hosts.empty() ? "" : tr("\nInstall these hosts, one after the other:\n") + hosts);
 }
 
 Result<int> write_deployment(Shell& shell, Deployment& deployment, const std::set<std::string>& lost) {
@@ -104,13 +107,16 @@ Result<int> write_deployment(Shell& shell, Deployment& deployment, const std::se
                   : tr("\nThe chain does not respond. Once it runs, the check lists any changes that the "
                        "ledger needs.\n");
   }
+  text += installation_text(deployment, changes);
+  if (is_founding) text += steps_text(shell, first_staff_steps(deployment), step_views);
+  text += tr("\nThen check the deployment:\n  {}\n",
+             shell.next_command({"deploy", "check", deployment.description.path}));
   shell.answer("deployment",
                {{"directory", inventory.directory},
                 {"fingerprint", inventory.genesis->fingerprint()},
                 {"changes", std::move(change_views)},
                 {"steps", std::move(step_views)}},
-               changes.empty() ? tr("{} is up to date.\n", inventory.directory)
-                               : text + installation_text(shell, deployment, changes));
+               changes.empty() ? tr("{} is up to date.\n", inventory.directory) : text);
   return 0;
 }
 
@@ -132,10 +138,11 @@ Result<Deployment> open_written(Shell& shell, const Arguments& arguments) {
 
 std::string check_label(const std::string& check) {
   const std::map<std::string, std::string> labels{
-      {"name", tr("DNS name")},     {"certificate", tr("TLS certificate")},
-      {"clock", tr("clock")},       {"service", tr("service")},
-      {"backup", tr("backup")},     {"mail", tr("mail")},
-      {"download", tr("download")}, {"ledger", tr("ledger")}};
+      {"name", tr("DNS name")},        {"certificate", tr("TLS certificate")},
+      {"clock", tr("clock")},          {"service", tr("service")},
+      {"backup", tr("backup")},        {"mail", tr("mail")},
+      {"download", tr("download")},    {"ledger", tr("ledger")},
+      {"signatures", tr("signatures")}};
   return labels.at(check);
 }
 
@@ -149,6 +156,11 @@ Result<int> check(Shell& shell, const Arguments& arguments) {
                       agrees  ? UserMessage("has a quorum, and the described members")
                       : steps ? UserMessage("differs from the description")
                               : steps.error().detail});
+  if (steps) {
+    CIRCULA_TRY(auto client, current_node(shell, deployment));
+    CIRCULA_TRY(const auto signatures, check_signatures(client, deployment));
+    if (signatures) findings.push_back(*signatures);
+  }
   const Terminal& terminal = shell.terminal();
   boost::json::array views, step_views;
   std::string text, subject;

@@ -34,7 +34,7 @@ std::string lines_only_in(const std::string& text, const std::string& other, cha
 std::vector<std::string> derived_paths(const fs::path& directory) {
   std::vector<std::string> paths;
   std::error_code absent;
-  for (const char* top : {"hosts", "institutions"}) {
+  for (const char* top : {"hosts", "institutions", "staff"}) {
     for (fs::recursive_directory_iterator entry(directory / top, absent), end; entry != end;
          entry.increment(absent)) {
       const std::string name = entry->path().filename();

@@ -24,8 +24,8 @@ struct FileChange {
   std::string lines = {};  // of a changed text, each after "-" or "+"
 };
 
-// Touches only the files that differ, and removes the others from hosts/ and institutions/. It keeps each host's
-// `program` and restored data.
+// Touches only the files that differ, and removes the others from hosts/, institutions/ and staff/. It keeps each
+// host's `program` and restored data.
 [[nodiscard]] Result<std::vector<FileChange>> update_files(const std::string& directory,
                                                            const DerivedFiles& files);
 

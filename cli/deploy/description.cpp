@@ -1,9 +1,11 @@
 #include "cli/deploy/description.h"
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <sstream>
 
 #include "cli/deploy/description_reader.h"
 #include "client/files/local_file.h"
+#include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "readers/tables/file_text.h"
 
@@ -30,6 +32,12 @@ std::vector<std::string> Host::services() const {
   }
   if (has_feed) all.emplace_back(kFeed);
   return all;
+}
+
+std::string Person::code() const {
+  if (!file) return {};
+  const std::string hex = boost::to_upper_copy(crypto::to_hex(file->key.view()));
+  return fmt::format("{} {} {} {}", hex.substr(0, 4), hex.substr(4, 4), hex.substr(8, 4), hex.substr(12, 4));
 }
 
 const Host* Description::host_of(std::string_view service) const {

@@ -9,6 +9,7 @@
 #include <optional>
 
 #include "cli/shell/member.h"
+#include "cli/shell/staff_file.h"
 #include "client/result.h"
 #include "node/chain/config.h"
 
@@ -43,6 +44,16 @@ struct Institution {
   [[nodiscard]] std::string key() const { return "institutions." + name; }
 };
 
+struct Person {
+  std::string id, name;
+  std::string role;               // the usage of the person's key
+  std::optional<StaffFile> file;  // empty for the operator, whose keys are in the home
+
+  [[nodiscard]] std::string key() const { return "staff." + id; }
+  // The start of the public key, as the signing app shows it to its owner.
+  [[nodiscard]] std::string code() const;
+};
+
 struct ServiceSettings {
   toml::table table;
   std::map<std::string, std::string> files;  // the contents of those that `table` names
@@ -64,6 +75,9 @@ struct Description {
   crypto::Scheme scheme = crypto::Scheme::kEd25519;
   std::vector<Host> hosts;
   std::vector<Institution> institutions;
+  std::vector<Person> staff;
+  bool is_pilot = false;
+  [[nodiscard]] bool is_own_bank() const { return settlement_bank == exchange.oid(); }
 
   std::string acme_server, acme_key_id, acme_key;
   std::map<std::string, CertificateFiles> certificates;  // by host name; empty if certbot obtains them

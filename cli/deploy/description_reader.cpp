@@ -17,6 +17,7 @@
 #include "ledger/values/organisation_code.h"
 #include "ledger/values/text.h"
 #include "services/common/certificate.h"
+#include "services/portal/application_form.h"
 #include "services/portal/config.h"
 
 namespace circula::cli::deploy {
@@ -27,6 +28,9 @@ namespace proto = ledger::proto;
 constexpr node::ConfigKey kDescriptionKeys[] = {
     {"email", "string", "",
      "The operator's mail address, for the certificate authority's warnings and the test mail. Required."},
+    {"one_person_pilot", "boolean", "false",
+     "Let one person record deposits and payouts. Without `staff`, the operator's home gets the finance "
+     "keys."},
     {"chain.origin", "string", "", "The chain's name, as a URL without a scheme. Required."},
     {"chain.notice_days", "integer", "5",
      "Working days of public notice before a title is certified, up to 250."},
@@ -43,6 +47,12 @@ constexpr node::ConfigKey kDescriptionKeys[] = {
      "The prefix of its certificate numbers. Required for a registrar."},
     {"exchange.region", "string", "", "Its region, as a code of GB/T 2260."},
     {"exchange.scheme", "string", "ed25519", "Signature scheme of its staff's keys: `ed25519` or `sm2`."},
+    {"staff", "table", "", "A table for each of up to 30 [people](deployment.md#staff), named like a host."},
+    {"staff.NAME.name", "string", "", "The person's name, of up to 60 bytes. Required."},
+    {"staff.NAME.role", "string", "",
+     "`officer`, `cdo` or `finance`: the usage of the person's key. Required."},
+    {"staff.NAME.key", "string", "",
+     "The person's staff file. Required, except for the one officer who runs `circula deploy`."},
     {"hosts", "table", "",
      "A table for each machine, whose name has up to 32 lower-case letters, digits and hyphens."},
     {"hosts.NAME.node", "string", "", "Public name of a voter on this host, as `HOST` or `HOST:PORT`."},
@@ -113,6 +123,7 @@ void DescriptionReader::read() {
     fault("no host runs a node; add a table such as [hosts.a], with node and address", "hosts");
   if (std::cmp_greater(voters, ledger::kVotersMax)) fault("a chain must have 1 to 9 voters", "hosts");
   read_settlement_bank();
+  read_staff();
   out_.acme_server = text_of("certificates.server");
   if (!out_.acme_server.empty() && (!out_.acme_server.starts_with("https://") || !out_.certificates.empty()))
     fault("expected a URL that starts with https://, and no certificates.directory", "certificates.server");
@@ -358,6 +369,38 @@ void DescriptionReader::read_settlement_bank() {
   else
     fault("no money could be paid in; name an institution that is a bank, or add \"bank\" to exchange.kinds",
           key);
+}
+
+void DescriptionReader::read_staff() {
+  constexpr std::size_t kStaffMax = 30;
+  out_.is_pilot = value_of("one_person_pilot", false);
+  for (const std::string& id : entries_of("staff")) read_person(id);
+  if (out_.staff.size() > kStaffMax) fault(UserMessage("list at most {} people", kStaffMax), "staff");
+  if (!out_.staff.empty() && !users_.contains("operator"))
+    fault("list the person who runs this command, with role = \"officer\" and without a key", "staff");
+}
+
+void DescriptionReader::read_person(const std::string& id) {
+  Person& person = out_.staff.emplace_back();
+  person.id = id;
+  const std::string name_key = person.key() + ".name", role_key = person.key() + ".role",
+                    file_key = person.key() + ".key";
+  person.name = required_text(name_key, "");
+  check(ledger::check_plain_text(person.name, portal::kKeyNameBytesMax, name_key), name_key);
+  if (!users_.emplace("staff.name=" + person.name, name_key).second)
+    fault("this person is listed twice, but can have only one role and one key", name_key);
+  required_text(role_key, "finance");
+  person.role = one_of(role_key, {"finance", "cdo", "officer"});
+  if (!table_.at_path(file_key) && person.role == "officer" && users_.emplace("operator", file_key).second)
+    return;
+  if (required_text(file_key, id + ".json").empty()) return;
+  const auto file = read_staff_file(path_of(file_key));
+  if (!check(file, file_key)) return;
+  if (file->oid != out_.exchange.oid())
+    fault("this key was created for another credit code than exchange.oid; its owner must create a new one",
+          file_key);
+  is_unused(std::string(file->key.text()), file_key);
+  person.file = *file;
 }
 
 void DescriptionReader::read_backup() {

@@ -33,6 +33,8 @@ class DescriptionReader : node::SettingsReader {
   void read_public_name(Host& host, std::string_view service);
   void read_institution(const std::string& name);
   void read_settlement_bank();
+  void read_staff();
+  void read_person(const std::string& id);
   void read_certificate(const PublicName& name, const std::string& key);
   void read_backup();
   void read_feed();

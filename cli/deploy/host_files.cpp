@@ -5,6 +5,7 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "cli/deploy/provision.h"
+#include "cli/deploy/staff.h"
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"
 #include "client/proofs/policy_file.h"
@@ -149,6 +150,7 @@ class HostFiles {
       set_key(table, "public_node", fmt::to_string(fmt::join(nodes, ",")));
       if (description_.host_of(kConnector) != nullptr)
         set_key(table, "hosting", description_.origin_of(kConnector));
+      for (const auto& [key, holder] : inventory_.staff) set_key(table, "staff." + key, holder.second);
     }
     put_settings(service, table);
     return {};
@@ -268,7 +270,11 @@ Result<DerivedFiles> derived_files(const Deployment& deployment) {
   for (const Host& host : deployment.description.hosts) {
     CIRCULA_TRY(HostFiles(deployment, host, files).add_all());
   }
+  add_staff_files(deployment, files);
   for (const Institution& other : deployment.description.institutions) {
+    if (std::ranges::contains(other.member.organisation.kinds(), ledger::proto::ORG_KIND_BANK))
+      files[fmt::format("institutions/{}/settlement-bank.txt", other.name)] = {
+          packaged("settlement-bank.txt")};
     if (other.role == ledger::proto::MEMBER_ROLE_UNSPECIFIED) {
       files[fmt::format("institutions/{}/policy.txt", other.name)] = files["policy.txt"];
       continue;

@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <sstream>
 
+#include "cli/deploy/staff.h"
 #include "client/files/local_file.h"
 #include "client/text/json_fields.h"
 #include "crypto/encoding.h"
@@ -14,7 +15,7 @@
 namespace circula::cli::deploy {
 namespace {
 
-constexpr std::string_view kInventoryFile = "private/inventory.json",
+constexpr std::string_view kInventoryFile = "private/inventory.json", kHoldersFile = "private/staff.json",
                            kInventoryFormat = "circula-deployment-1";
 
 Result<void> load_inventory(Inventory& inventory) {
@@ -27,6 +28,12 @@ Result<void> load_inventory(Inventory& inventory) {
     return error(Code::E_FILE,
                  UserMessage("{} needs a newer release of circula", inventory.path(kInventoryFile)));
   inventory.terms = object_at(stored, "terms");
+  if (const std::string path = inventory.path(kHoldersFile); exists(path)) {
+    CIRCULA_TRY(const auto holders, read_own_json(path));
+    auto staff = boost::json::try_value_to<decltype(inventory.staff)>(boost::json::value(holders));
+    if (!staff) return error(Code::E_FILE, UserMessage("{} needs a newer release of circula", path));
+    inventory.staff = *std::move(staff);
+  }
   for (const boost::json::value& service : array_at(stored, "services"))
     inventory.services.emplace(service.is_string() ? service.get_string().c_str() : "");
   for (const boost::json::value& item : array_at(stored, "nodes")) {
@@ -135,10 +142,15 @@ Result<Deployment> open_deployment(Shell& shell, const std::string& description_
   if (const auto faults = contradictions(description, inventory); !faults.empty())
     return description.refusal(faults);
   CIRCULA_TRY(check_home(home, description, inventory));
-  return Deployment{std::move(description), std::move(inventory), std::move(home)};
+  Deployment deployment{std::move(description), std::move(inventory), std::move(home)};
+  CIRCULA_TRY(check_staff(deployment));
+  return deployment;
 }
 
 Result<void> save_inventory(const Inventory& inventory) {
+  if (!inventory.staff.empty()) {
+    CIRCULA_TRY(write_text(inventory.path(kHoldersFile), pretty(boost::json::value_from(inventory.staff))));
+  }
   boost::json::array nodes;
   for (const Node& node : inventory.nodes) {
     nodes.push_back(boost::json::object{{"place", node.place},

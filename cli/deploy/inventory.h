@@ -2,10 +2,11 @@
 //
 //   genesis.json                  written last at the founding, so the other files exist with it
 //   private/inventory.json        the nodes, the services that have keys, and the description's founding terms
+//   private/staff.json            the holders of the staff's keys, once there are any
 //   private/secret                from which the backups' passwords and the monitoring token derive
 //   private/nodes/ID/             a node's keys, if it is the exchange's, and its invite, unless it is in the genesis
 //
-// The keys of staff and services are in the exchange's home. Everything else in the directory derives from these files
+// The keys of the operator and the services are in the exchange's home. Everything else in the directory derives from these files
 // and the description (host_files.h).
 // Invariant: a node is never deleted and its id never reused, so an edit of the description can be undone.
 #pragma once
@@ -34,6 +35,8 @@ struct Inventory {
   std::vector<Node> nodes;  // oldest first
   std::set<std::string> services;
   boost::json::object terms;
+  // The id and the name of the holder of each key that was ever described, by public key in hex.
+  std::map<std::string, std::pair<std::string, std::string>> staff;
   std::string secret;
   ledger::GenesisFile genesis_file;
   std::optional<ledger::Genesis> genesis;  // empty before the founding

@@ -4,6 +4,7 @@
 
 #include "cli/consortium/member_plan.h"
 #include "cli/deploy/provision.h"
+#include "cli/deploy/staff.h"
 #include "client/home/key_store.h"
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -28,6 +29,7 @@ class StepFinder {
         members_(std::move(members)) {}
 
   Result<std::vector<LedgerStep>> find() && {
+    CIRCULA_TRY(steps_, staff_steps(names_.client(), deployment_));
     CIRCULA_TRY(const auto keys, list_keys(deployment_.home));
     for (const StoredKey& key : keys) {
       if (!inventory_.services.contains(key.name) || deployment_.description.host_of(key.name) == nullptr)
@@ -134,7 +136,8 @@ bool differs_from_genesis(const Deployment& deployment) {
       system_keys = static_cast<std::size_t>(std::ranges::count(
           organisation.keys(), ledger::proto::KEY_USAGE_SYSTEM, &ledger::proto::GenesisKey::usage));
   }
-  return system_keys != inventory.services.size() || !inventory.is_founding(inventory.nodes.back()) ||
+  return !inventory.staff.empty() || system_keys != inventory.services.size() ||
+         !inventory.is_founding(inventory.nodes.back()) ||
          inventory.current_nodes(description).size() != inventory.nodes.size() ||
          std::ranges::any_of(description.institutions, [&](const Institution& other) {
            return !oids.contains(other.member.organisation.oid());

@@ -5,6 +5,7 @@
 
 #include "cli/consortium/founding_switches.h"
 #include "cli/consortium/founding_terms.h"
+#include "cli/deploy/staff.h"
 #include "client/files/local_file.h"
 #include "client/home/key_store.h"
 #include "client/nodes/names.h"
@@ -90,8 +91,7 @@ Result<void> invite_node(Shell& shell, const Deployment& deployment, const Node&
 
 // A draft that needs an organisation's officer names its lowest key, which must not be the one in a safe.
 Result<ledger::KeyHandle> make_further_officer(Shell& shell, const Home& home, const std::string& name,
-                                               const ledger::KeyHandle& first) {
-  const bool is_encrypted = shell.has_passphrase_source();
+                                               const ledger::KeyHandle& first, bool is_encrypted) {
   while (!exists(home.path("keys/" + name + ".pub"))) {
     const auto key = first.scheme() == crypto::Scheme::kSm2
                          ? crypto::MemberKey(crypto::Sm2Key::generate())
@@ -105,16 +105,27 @@ Result<ledger::KeyHandle> make_further_officer(Shell& shell, const Home& home, c
 // Returns the key that signs the genesis. A recovery, of the chain or of a member's key, needs two officers.
 Result<ledger::KeyHandle> make_staff_keys(Shell& shell, const Deployment& deployment,
                                           proto::GenesisOrganisation& exchange) {
+  const Description& description = deployment.description;
+  const bool has_staff = !description.staff.empty(),
+             is_encrypted = has_staff || shell.has_passphrase_source();
+  for (const Person& person : description.staff) {
+    if (!person.file) continue;
+    proto::GenesisKey& key = *exchange.add_keys();
+    key.set_public_key(std::string(person.file->key.text()));
+    key.set_usage(std::ranges::find(kFirstRecordKeys, person.role, &RecordKey::usage)->number);
+    key.set_possession(person.file->possession_on({}));
+  }
   for (const RecordKey& wanted : kFirstRecordKeys) {
+    if (has_staff ? wanted.usage != "officer" : wanted.usage == "finance" && !description.is_pilot) continue;
     CIRCULA_TRY(const auto key, make_key_once(shell, deployment.home, std::string(wanted.name), wanted.usage,
-                                              shell.has_passphrase_source(), deployment.description.scheme));
+                                              is_encrypted, description.scheme));
     CIRCULA_TRY(add_founding_key(key, wanted.number, exchange));
   }
   CIRCULA_TRY(auto officer, find_key(shell, deployment.home, "officer"));
   Home safe;
   safe.directory = deployment.inventory.path("spare");
   for (const auto& [home, name] : {std::pair(deployment.home, "second-officer"), std::pair(safe, "spare")}) {
-    CIRCULA_TRY(const auto key, make_further_officer(shell, home, name, officer));
+    CIRCULA_TRY(const auto key, make_further_officer(shell, home, name, officer, is_encrypted));
     CIRCULA_TRY(add_founding_key(key, proto::KEY_USAGE_OFFICER, exchange));
   }
   return officer;
@@ -218,7 +229,8 @@ Result<void> provision(Shell& shell, Deployment& deployment, const std::set<std:
     if (inventory.is_founding(node)) continue;
     CIRCULA_TRY(invite_node(shell, deployment, node));
   }
-  if (known != inventory.nodes.size() || !service_keys.empty()) {
+  CIRCULA_TRY(const bool has_new_staff, remember_staff(deployment));
+  if (known != inventory.nodes.size() || !service_keys.empty() || has_new_staff) {
     CIRCULA_TRY(save_inventory(inventory));
   }
   CIRCULA_TRY(add_aliases(deployment));

@@ -5,6 +5,7 @@
 #include "cli/shell/command.h"
 #include "cli/shell/scheme_option.h"
 #include "cli/shell/shell.h"
+#include "cli/shell/staff_file.h"
 #include "client/files/local_file.h"
 #include "client/home/external_key.h"
 #include "client/home/key_store.h"
@@ -14,6 +15,7 @@
 #include "crypto/private_file.h"
 #include "crypto/try.h"
 #include "ledger/format/signing.h"
+#include "ledger/values/organisation_code.h"
 
 namespace circula::cli {
 namespace {
@@ -133,6 +135,13 @@ Result<int> show_key(Shell& shell, const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
   for (const StoredKey& key : keys) {
     if (key.name != name) continue;
+    if (arguments.has("staff")) {
+      CIRCULA_TRY(ledger::check_oid(arguments.id("staff")));
+      CIRCULA_TRY(const auto signer, open_key(shell, key.path));
+      CIRCULA_TRY(const auto file, make_staff_file(signer, arguments.id("staff"), home.settings.chain_id));
+      shell.answer("staff", {{"file", file}}, pretty(file));
+      return 0;
+    }
     boost::json::object object = key_json(key);
     std::string text = crypto::to_hex(key.key.view()) + "\n";
     if (arguments.has("possession")) {
@@ -227,6 +236,7 @@ constexpr Option kLinkOptions[] = {
 constexpr Option kShowOptions[] = {
     {"NAME", "", "Name of the key", Take::kValue, true},
     {"--possession", "OID", "Also print the proof of possession for this organisation"},
+    {"--staff", "OID", "Print the key's staff file for the deployment of this exchange"},
 };
 
 constexpr Option kMoveOptions[] = {

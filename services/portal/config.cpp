@@ -9,6 +9,7 @@
 #include "ledger/values/object_id.h"
 #include "ledger/values/text.h"
 #include "services/common/config_reader.h"
+#include "services/portal/application_form.h"
 
 namespace circula::cli::portal {
 namespace {
@@ -54,6 +55,10 @@ constexpr node::ConfigKey kPortalKeys[] = {
      "must link its ICP filing number to `https://beian.miit.gov.cn`."},
     {"bank_accounts", "list", "",
      "Public details for deposits, as tables with the keys `currency`, `bank`, `holder` and `number`."},
+    {"staff", "table", "",
+     "Names of the operator's staff, by public key. Only the operator sees them, and they cannot be changed "
+     "in "
+     "the web UI."},
     {"mail.url", "string", "",
      "SMTP server: `smtp://HOST:587`, which must offer STARTTLS unless it is on loopback and has no "
      "mail.user, or "
@@ -103,6 +108,12 @@ class PortalConfigReader : service::ConfigReader {
     read_identity(config);
     read_links(config);
     read_bank_accounts(config);
+    if (const toml::table* staff = table_["staff"].as_table()) {
+      for (const auto& [key, unused] : *staff)
+        config.staff[std::string(key.str())] = line_of(fmt::format("staff.{}", key.str()), kKeyNameBytesMax);
+    } else if (table_.contains("staff")) {
+      fault(UserMessage("start these settings with the line [{}]", "staff"), "staff");
+    }
     read_mail(config.mail);
     config.has_site = value_of("site", false);
     config.site_scheme = one_of("site_scheme", {"ed25519", "sm2"});

@@ -31,7 +31,8 @@ struct Config : service::Config {
   boost::json::object contact;
   boost::json::array bank_accounts;
   boost::json::array links;
-  boost::json::array featured;  // ids of listings
+  boost::json::array featured;               // ids of listings
+  std::map<std::string, std::string> staff;  // names, by public key in hex
   MailConfig mail;
   std::map<std::string, std::vector<std::string>, std::less<>>
       robot_origins;  // by kind, for those that have any

@@ -182,10 +182,13 @@ Answer post_preferences(const Call& call) {
 
 Answer list_key_names(const Call& call) {
   return call.site.store.read([&](Sql& sql) -> Answer {
-    boost::json::array keys;
+    std::map<std::string, std::string> names;
+    if (call.caller.oid == call.site.oid) names = call.site.config.staff;
     for (auto row = sql.query("SELECT * FROM key_names WHERE oid = ?", call.caller.oid); row.executeStep();)
-      keys.push_back(
-          boost::json::object{{"public_key", text_in(row, "public_key")}, {"name", text_in(row, "name")}});
+      names.emplace(text_in(row, "public_key"), text_in(row, "name"));
+    boost::json::array keys;
+    for (const auto& [key, name] : names)
+      keys.push_back(boost::json::object{{"public_key", key}, {"name", name}});
     boost::json::array accounts;
     for (const std::string& id :
          sql.texts("SELECT id FROM accounts WHERE oid = ? AND is_approved", call.caller.oid)) {
@@ -204,6 +207,9 @@ Answer name_key(const Call& call) {
   if (state.oid() != oid) return not_party();
   if (key != call.caller.key && call.caller.usage != "officer")
     return error(Code::E_ROLE, "only an officer key can name another key");
+  if (call.site.config.staff.contains(key))
+    return error(Code::E_STATE,
+                 "this name is set in the deployment's description; ask its operator to change it");
   CIRCULA_TRY(refuse_device_key(call));
   CIRCULA_TRY(const auto body, call.body({"name"}));
   CIRCULA_TRY(const auto name, text_of(body, "name", kKeyNameBytesMax, Text::kOptional));

@@ -49,6 +49,8 @@ class Operator:
         ]
         self.edit(
             *unwanted,
+            (re.findall(r"\n\[staff\]\n.*?\n\n", sample, re.S)[0], "\n"),
+            ("# one_person_pilot", "one_person_pilot"),
             ("notice_days = 5", "notice_days = 0"),
             ('switches = ["all"]', 'switches = ["none"]'),
             ('oid = ""', f'oid = "{new_oid()}"'),

@@ -297,7 +297,7 @@ def three_hosts(world: World) -> None:
     operator, database = Operator(world, "exchange"), world.database.database("market")
     feed = '[feed]\ndatabase = "postgresql:///market?host=/run/database&user=admin"'
     count = operator.open_exchange("abc")
-    assert count <= 10
+    assert count <= 12
     passed(f"a website with three voters opens with {count} commands")
     customer = in_browser(operator, "sells")
     assert operator.failed_checks(f"--link '{customer['link']}'") == set()

@@ -5,6 +5,7 @@ import json
 import signal
 import sys
 import traceback
+from collections.abc import Callable
 from http.server import BaseHTTPRequestHandler
 from inspect import signature
 from pathlib import Path
@@ -162,11 +163,11 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(f"{text}\n".encode())
 
 
-def main(directory: Path) -> None:
+def main(directory: Path, deploy: Callable[[Machine], Any] = Actions) -> None:
     for number in signal.SIGINT, signal.SIGTERM:
         signal.signal(number, lambda *_: sys.exit())
     with Machine(directory, Authority(directory / "tls", {})) as machine:
-        Handler.actions = Actions(machine)
+        Handler.actions = deploy(machine)
         with UnixStreamServer(str(directory / "actions"), Handler) as server:
             print("Open the site with: chromium --user-data-dir=$(mktemp -d)", end=" ")
             print("{trust} {url}".format_map(Handler.actions.describe()))

@@ -26,6 +26,7 @@ class Exchange(Party):
         self.home.mkdir(parents=True)
         self.description, self.written = self.home / "exchange.toml", self.home / "deployment"
         self.node_hosts, self.institutions = list(ADDRESSES), ""
+        self.settings, self.chain, self.portal_settings = "one_person_pilot = true", 'switches = ["all"]', ""
         for address in ADDRESSES.values():
             machine.authority.issue(address, address)
 
@@ -42,14 +43,15 @@ class Exchange(Party):
             node = f'address = "{address}"\nnode = "{address}:{NODE_PORT}"\n' * (host in self.node_hosts)
             hosts += f"[hosts.{host}]\n{node}{services[host]}\n"
         self.description.write_text(
-            f'email = "{SENDER}"\nchain = {{origin = "ledger.exchange.example/main", switches = ["all"]}}\n'
+            f'{self.settings}\nemail = "{SENDER}"\nchain = {{origin = "ledger.exchange.example/main", {self.chain}}}\n'
             f'certificates.directory = "{self.machine.authority.directory}"\nbackup.repository = "/mnt/backup"\n'
             f'[exchange]\nname = "exchange"\noid = "{self.oid}"\nregistrar_code = "EX"\n'
             f'kinds = ["registrar", "bank", "arbitrator"]\n{hosts}{self.institutions}'
-            f"[portal]\n{self.mail.settings(ca_file=self.machine.authority.certificate)}\n"
+            f"[portal]\n{self.mail.settings(ca_file=self.machine.authority.certificate)}\n{self.portal_settings}"
         )
         steps = self.run("deploy write", self.description)["steps"]
-        self.key = Key(self.home / "keys/officer.pem")
+        if not self.passphrase:
+            self.key = Key(self.home / "keys/officer.pem")
         return steps
 
     def install(self, host: str, service: str) -> Path:

@@ -12,6 +12,8 @@ from portal_market import Key, new_oid
 
 
 class Party:
+    passphrase: Path | None = None
+
     def __init__(self, homes: Path, name: str, kind: str, options: str = "") -> None:
         self.name, self.oid, self.home, self.mailbox = name, new_oid(), homes / name, f"{name}@member.example"
         self.home.mkdir(parents=True)
@@ -20,6 +22,7 @@ class Party:
 
     def attempt(self, words: str, *more: object) -> subprocess.CompletedProcess[str]:
         command = [circula, *words.split(), *map(str, more), "--home", str(self.home), "--json", "--yes"]
+        command += ["--passphrase-file", str(self.passphrase)] if self.passphrase else []
         return subprocess.run(command, cwd=self.home, capture_output=True, text=True, timeout=2 * PATIENCE)
 
     def run(self, words: str, *more: object) -> Any:

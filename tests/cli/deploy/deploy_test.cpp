@@ -1,9 +1,11 @@
 // `circula deploy write`, without a running chain. tests/deployment runs what it writes.
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 
 #include <boost/algorithm/string/replace.hpp>
 #include <boost/json.hpp>
 #include <filesystem>
+#include <sstream>
 
 #include "ledger/format/genesis.h"
 #include "ledger/format/genesis_file.h"
@@ -32,6 +34,29 @@ class Deploying : public ::testing::Test {
     edit("示例", "港城");
     edit("oid = \"\"", "oid = \"" + test_oid(1) + "\"");
     edit("= \"\"", "= \"X1\"");
+    add_key("li");
+    add_key("wang");
+    write_text(secrets_ / "passphrase", "correct horse battery");
+    std::filesystem::permissions(secrets_ / "passphrase", std::filesystem::perms::owner_read);
+  }
+
+  // In the person's own home.
+  void add_key(const std::string& name, const std::string& scheme = "ed25519",
+               const std::string& oid = test_oid(1)) {
+    const std::string home = secrets_ / name, key = fmt::format("key-{}", ++keys_);
+    ASSERT_EQ(run({"key", "new", key, "--usage", "finance", "--scheme", scheme, "--home", home}).exit, 0);
+    write_text(secrets_ / (name + ".json"), run({"key", "show", key, "--staff", oid, "--home", home}).out);
+    boost::replace_all(description_, "\"" + name + ".json", "\"" + secrets_ / (name + ".json"));
+  }
+  void remove_staff() {
+    const std::size_t start = description_.find("\n[staff]");
+    description_.erase(start, description_.find("\n\n", start) - start);
+  }
+  [[nodiscard]] std::map<ledger::proto::KeyUsage, int> founding_keys() const {
+    std::map<ledger::proto::KeyUsage, int> counts;
+    const auto founded = genesis();
+    for (const auto& key : founded.organisations(0).keys()) ++counts[key.usage()];
+    return counts;
   }
 
   void edit(const std::string& from, const std::string& to) {
@@ -40,7 +65,13 @@ class Deploying : public ::testing::Test {
   }
   CommandRun deploy(const std::string& verb = "write", const std::vector<std::string>& more = {}) {
     write_text(scratch_ / "exchange.toml", description_);
-    std::vector<std::string> words{"deploy", verb, scratch_ / "exchange.toml", "--home", scratch_ / home_};
+    std::vector<std::string> words{"deploy",
+                                   verb,
+                                   scratch_ / "exchange.toml",
+                                   "--home",
+                                   scratch_ / home_,
+                                   "--passphrase-file",
+                                   secrets_ / "passphrase"};
     words.insert(words.end(), more.begin(), more.end());
     return run(words);
   }
@@ -77,14 +108,14 @@ class Deploying : public ::testing::Test {
     return fmt::format("line {}: ", std::ranges::count(before, '\n') + 1);
   }
 
-  ledger::test::ScratchDirectory scratch_;
+  ledger::test::ScratchDirectory scratch_, secrets_;
   std::string description_ = read_text(paths::source("scripts/packaging/exchange.toml")), home_ = "home";
-  unsigned institutions_ = 1;
+  unsigned institutions_ = 1, keys_ = 0;
 };
 
 TEST_F(Deploying, gives_each_host_only_its_own_keys) {
   ASSERT_EQ(deploy().exit, 0);
-  EXPECT_EQ(private_keys("").size(), 20U) << "6 for staff, 2 for services, and 4 for each node";
+  EXPECT_EQ(private_keys("").size(), 17U) << "3 officer keys, 2 for services, and 4 for each node";
   EXPECT_EQ(private_keys("deployment/hosts/a").size(), 6U);
   EXPECT_EQ(private_keys("deployment/hosts/b"), private_keys("deployment/private/nodes/2"));
   EXPECT_EQ(std::filesystem::status(scratch_ / "deployment").permissions(),
@@ -93,6 +124,93 @@ TEST_F(Deploying, gives_each_host_only_its_own_keys) {
   for (const std::string& other :
        {home.at("second-officer.pub"), read_text(scratch_ / "deployment/spare/keys/spare.pub")})
     EXPECT_LT(home.at("officer.pub"), other) << "drafts name the lowest key";
+}
+
+TEST_F(Deploying, founds_with_the_staffs_own_keys_and_asks_for_the_policy) {
+  const std::string text = deploy().out;
+  EXPECT_THAT(text, HasSubstr("approval-policy set --rule funds_in:finance,finance"));
+  EXPECT_EQ(founding_keys()[ledger::proto::KEY_USAGE_FINANCE], 2);
+  EXPECT_EQ(private_keys("home").size(), 4U) << "2 officer keys, and 2 for services";
+  const std::string key = read_text(secrets_ / "li/keys/key-1.pub").substr(0, 64);
+  EXPECT_THAT(files().at("deployment/hosts/a/portal/portal.toml"), HasSubstr(key + " = \"港城财务甲\""));
+}
+
+TEST_F(Deploying, takes_at_most_12_commands_from_the_guide) {
+  const std::string guide = read_text(paths::source("docs/operations/install.md"));
+  const std::size_t start = guide.find("## Install");
+  std::istringstream lines(guide.substr(start, guide.find("## Make changes") - start));
+  std::vector<std::string> commands;
+  bool is_code = false;
+  for (std::string line; std::getline(lines >> std::ws, line);) {
+    if (line.starts_with("```"))
+      is_code = !is_code;
+    else if (is_code)
+      commands.push_back(line);
+  }
+  EXPECT_LE(commands.size(), 12U);
+  const auto steps = boost::json::parse(deploy("write", {"--json"}).out).at("steps").as_array();
+  ASSERT_EQ(steps.size(), 1U);
+  const auto words = boost::json::value_to<std::vector<std::string>>(steps[0].at("command"));
+  EXPECT_THAT(commands, ::testing::Contains(fmt::format("circula {}", fmt::join(words, " "))));
+}
+
+TEST_F(Deploying, never_leaves_the_officer_keys_of_staff_unencrypted) {
+  write_text(scratch_ / "exchange.toml", description_);
+  EXPECT_NE(run({"deploy", "write", scratch_ / "exchange.toml", "--home", scratch_ / "home"}).exit, 0);
+  EXPECT_FALSE(files().contains("home/keys/officer.pem"));
+}
+
+TEST_F(Deploying, creates_finance_keys_only_for_an_explicit_pilot) {
+  remove_staff();
+  EXPECT_THAT(deploy().out, HasSubstr("or set one_person_pilot = true"));
+  EXPECT_EQ(founding_keys()[ledger::proto::KEY_USAGE_FINANCE], 0);
+  for (const char* directory : {"home", "deployment"}) std::filesystem::remove_all(scratch_ / directory);
+  edit("# one_person_pilot", "one_person_pilot");
+  EXPECT_THAT(deploy().out, Not(HasSubstr("The ledger needs")));
+  EXPECT_EQ(founding_keys()[ledger::proto::KEY_USAGE_FINANCE], 2);
+}
+
+TEST_F(Deploying, adds_no_key_to_a_deployment_without_staff) {
+  remove_staff();
+  edit("# one_person_pilot", "one_person_pilot");
+  ASSERT_EQ(deploy().exit, 0);
+  const auto keys = private_keys("");
+  edit("one_person_pilot = true", "");
+  EXPECT_THAT(deploy().out, Not(HasSubstr("ledger needs")));
+  EXPECT_EQ(private_keys(""), keys);
+}
+
+TEST_F(Deploying, refuses_staff_among_whom_one_person_could_move_money) {
+  const std::string whole = description_;
+  const std::vector<std::array<std::string, 3>> mistakes{
+      {"wang = {", "# wang = {", "staff: deposits and payouts need two people in finance"},
+      {"wang.json", "li.json", "staff.wang.key: staff.li.key has the same value"},
+      {"港城财务乙", "港城管理员", "staff.wang.name: this person is listed twice"},
+      {"chen = {", "# chen = {", "staff: list the person who runs this command"},
+      {"role = \"officer\"", "role = \"finance\"", "staff.chen.key: a value is required"},
+      {"role = \"officer\"", "role = \"boss\"", "staff.chen.role: invalid value"},
+      {"wang.json", "wang/keys/key-2.pem", "is a private key"},
+      {"wang.json", "wang/keys/key-2.pub", "is not a staff file"}};
+  for (const auto& [right, wrong, message] : mistakes) {
+    edit(right, wrong);
+    EXPECT_THAT(deploy().err, HasSubstr(message));
+    description_ = whole;
+  }
+  add_key("wang", "ed25519", test_oid(2));
+  EXPECT_THAT(deploy().err, HasSubstr("staff.wang.key: this key was created for another credit code"));
+  EXPECT_EQ(files(), Files());
+  add_key("wang");
+  std::filesystem::rename(secrets_ / "wang", scratch_ / "home");
+  EXPECT_THAT(deploy().err, HasSubstr("staff.wang.key: this key is in the operator's home"));
+}
+
+TEST_F(Deploying, gives_no_key_to_a_successor_and_needs_a_later_key_to_know_the_chain) {
+  ASSERT_EQ(deploy().exit, 0);
+  edit("chen = {", "zhou = {");
+  add_key("wang");
+  const std::string text = deploy().err;
+  EXPECT_THAT(text, HasSubstr("staff.zhou: this key belongs to staff.chen"));
+  EXPECT_THAT(text, HasSubstr("staff.wang.key: this file is not valid for the chain"));
 }
 
 TEST_F(Deploying, again_changes_nothing_even_without_the_spare_key) {
@@ -211,13 +329,14 @@ TEST_F(Deploying, explains_chinese_quotation_marks) {
 
 TEST_F(Deploying, encrypts_the_sm2_keys_of_staff_but_no_key_of_a_service) {
   edit("[exchange]\n", "[exchange]\nscheme = \"sm2\"\n");
-  write_text(scratch_ / "passphrase", "correct horse battery");
-  std::filesystem::permissions(scratch_ / "passphrase", std::filesystem::perms::owner_read);
-  const CommandRun done = deploy("write", {"--passphrase-file", scratch_ / "passphrase"});
+  EXPECT_THAT(deploy().err, HasSubstr("staff.li.key: exchange.scheme requires an SM2 key"));
+  add_key("li", "sm2");
+  add_key("wang", "sm2");
+  const CommandRun done = deploy();
   ASSERT_EQ(done.exit, 0) << done.err;
   EXPECT_TRUE(ledger::has_sm2_key(genesis().organisations(0)));
   const auto is_encrypted = [](const std::string& key) { return key.find("ENCRYPTED") != std::string::npos; };
-  EXPECT_EQ(std::ranges::count_if(private_keys(""), is_encrypted), 6);
+  EXPECT_EQ(std::ranges::count_if(private_keys(""), is_encrypted), 3);
   EXPECT_EQ(std::ranges::count_if(private_keys("deployment/hosts"), is_encrypted), 0);
 }
 
@@ -245,7 +364,9 @@ TEST_F(Deploying, exchanges_one_file_each_way_with_another_founder) {
   edit("notice_days = 5", "notice_days = 0\nsettlement_bank = \"bank\"");
   ASSERT_EQ(deploy().exit, 0);
   EXPECT_EQ(private_keys("deployment").size(), 15U) << "none for the others";
-  EXPECT_EQ(files("deployment/institutions").size(), 2U);
+  EXPECT_EQ(files("deployment/institutions").size(), 3U);
+  EXPECT_THAT(files("deployment/institutions").at("bank/settlement-bank.txt"),
+              HasSubstr("approval-policy set"));
   EXPECT_EQ(genesis().organisations_size(), 3);
   EXPECT_EQ(genesis().settlement_banks(0).bank(), test_oid(2));
   EXPECT_EQ(genesis().parameters().notice_working_days(), 0U);

@@ -15,7 +15,7 @@ import type { KeyNames } from "../identity/key_names.ts";
 import { useLoaded } from "../loaded.ts";
 import { day } from "../time.ts";
 import { signingContext } from "./context.ts";
-import { completedBy, fitsInbox, signWith, submitOrAsk } from "./envelopes.ts";
+import { completedBy, decline, fitsInbox, signWith, submitOrAsk } from "./envelopes.ts";
 import { downloadDraft, mergeFiles } from "./files.ts";
 import type { DraftInput, DraftProps } from "./new_record.ts";
 import { type OwnKey, useOwnKeys } from "./own_keys.ts";
@@ -101,6 +101,10 @@ function DraftReview({
     const sign = () => {
       if (action === "download") return download(signWith(draft, unlocked));
       const first = requests.map((request) => sealDraft(signWith(request, unlocked)));
+      const { requests: old = [], reason = "" } = input?.replaces ?? {};
+      const isAwaited = ({ key }: OwnKey) => old.every((one) => missingSigners(one.draft).includes(key));
+      const decliners = unlocked.filter((own) => isAwaited(own) || ["officer", "cdo"].includes(own.usage));
+      if (old.length > 0) first.unshift(decline(old, reason, decliners, context));
       const envelopes = [...first, submitOrAsk(draft, unlocked, context)];
       submit({ envelopes, reviewed: draft.records, awaited });
     };
@@ -221,23 +225,30 @@ function KeyChoices({
     const note = fileName ?? (sinceMs ? words().keySince(day(sinceMs)) : undefined);
     return [keyLabel(usage, key, names.get(key)), note].filter(Boolean).join(" · ");
   };
+  const isOwn = ({ key }: SigningKey) => unlocked.some((own) => own.key === key);
+  // Of two people in one role, the user chooses only the other.
+  const isFixed = (one: SigningKey) =>
+    isOwn(one) &&
+    choices.some((other) => !isOwn(other) && other.oid === one.oid && other.usage === one.usage);
   return (
     <>
-      {choices.map((chosen) => (
-        <Field
-          key={chosen.key}
-          hint={words().keyChoiceHint}
-          label={words().keyOf(<Party oid={chosen.oid} state={state} />)}
-        >
-          <select value={chosen.key} onChange={(event) => swap(chosen.key, event.currentTarget.value)}>
-            {[chosen, ...chosen.others].map((one) => (
-              <option key={one.key} value={one.key}>
-                {describe(one)}
-              </option>
-            ))}
-          </select>
-        </Field>
-      ))}
+      {choices
+        .filter((one) => !isFixed(one))
+        .map((chosen) => (
+          <Field
+            key={chosen.key}
+            hint={words().keyChoiceHint}
+            label={words().keyOf(<Party oid={chosen.oid} state={state} />)}
+          >
+            <select value={chosen.key} onChange={(event) => swap(chosen.key, event.currentTarget.value)}>
+              {[chosen, ...chosen.others].map((one) => (
+                <option key={one.key} value={one.key}>
+                  {describe(one)}
+                </option>
+              ))}
+            </select>
+          </Field>
+        ))}
     </>
   );
 }

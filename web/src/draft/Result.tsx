@@ -59,8 +59,11 @@ function resultOf(outcomes: readonly Outcome[]): keyof typeof tones {
   return outcomes.some(({ record }) => requestOf(record)) ? "requested" : "accepted";
 }
 
-export function Result({ outcomes, reviewed, awaited = [], onward, restart }: Props) {
+export function Result({ outcomes: all, reviewed, awaited = [], onward, restart }: Props) {
   const say = words();
+  // After a takeover, only the new records matter.
+  const others = all.filter((outcome) => !(approvalIn(outcome.record).decline && isAccepted(outcome)));
+  const outcomes = others.length > 0 ? others : all;
   const byRequest = new Map(reviewed?.map((record) => [objectText("approval", createdBy(record)), record]));
   const records = outcomes.map(
     ({ record }) => byRequest.get(requestOf(record) ?? "") ?? draftIn(record) ?? record,

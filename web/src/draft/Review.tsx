@@ -265,8 +265,13 @@ function Confirmation(
   const usages = [...new Set<string>(locked.flatMap((key) => keyIn(state, key).usage ?? []))];
   const sameUsage = inMemory.find(({ usage }) => usages.includes(usage));
   const needsKey = locked.length > 0 || (draft.signatures.size === 0 && unlocked.length === 0);
+  const ownNames = unlocked.flatMap((key) => names.get(key) ?? []);
+  const areColleagues =
+    ownNames.length > 0 &&
+    locked.length > 0 &&
+    locked.every((key) => names.has(key) && !ownNames.includes(names.get(key) ?? ""));
   // On the site, the only further key is the recovery code.
-  const canUnlock = isSite ? usages.includes("officer") && !account?.isClerk : canSignHere;
+  const canUnlock = isSite ? usages.includes("officer") && !account?.isClerk : canSignHere && !areColleagues;
   const isPayout = draft.records.some(({ name }) => name === "PAYOUT");
   const needsPassword =
     action !== "submit" &&
@@ -313,8 +318,8 @@ function Confirmation(
           }
         >
           {!isSite && unlocked.length === 0 && <p>{say.noKeysHere}</p>}
-          <p>{action && canUnlock ? say.unlockOrSend : say.unlockToSign}</p>
-          {!isSite && usages.length > 0 && (
+          {!areColleagues && <p>{action && canUnlock ? say.unlockOrSend : say.unlockToSign}</p>}
+          {!isSite && !areColleagues && usages.length > 0 && (
             <p>
               {sameUsage
                 ? say.otherKeyFile(sameUsage.fileName)

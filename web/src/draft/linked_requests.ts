@@ -1,4 +1,5 @@
 import { dependsOn } from "./created.ts";
+import { batchOf, isBankRecord } from "./money_requests.ts";
 import { bodyOf, offerIn, type SignatureRequest } from "./requests.ts";
 
 type Item = Pick<SignatureRequest, "id" | "record" | "requester" | "signers">;
@@ -21,6 +22,7 @@ const follows = (one: Item, other: Item) => dependsOn(one.record, other.record) 
 
 /** The requests that are reviewed and signed together, in the order of submission. Ids are hashes, so there is no cycle. */
 export function linked<One extends Item>(one: One, pending: readonly One[]): One[] {
+  if (isBankRecord(one.record)) return batchOf(one, pending);
   const first = pending.find((other) => funds(one, other)) ?? one;
   // Otherwise any member could attach a record to somebody else's request.
   const others = pending.filter(({ id, requester }) => id !== first.id && requester === first.requester);

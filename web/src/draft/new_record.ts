@@ -1,6 +1,7 @@
 import type { DryRun, RecordBodyName, RecordHead, Shape } from "circula";
 import type { ComponentChildren } from "preact";
 import type { ChosenDocument } from "../documents/transfer.ts";
+import type { SingleDraft } from "./envelopes.ts";
 import type { Demand } from "./signing_keys.ts";
 
 /** A record body in the API's JSON view: `{ body: "Order", fields: { accept: { order: "or-…" } } }`. */
@@ -29,6 +30,10 @@ export interface DraftInput {
   readonly skipsDryRun?: boolean;
   /** Signers that a dry run does not name. */
   readonly signers?: readonly (string | Demand)[] | undefined;
+  /** Public keys that come before others of their usage. */
+  readonly keys?: readonly string[];
+  /** Open requests that the same confirmation declines first. If that fails, nothing else is sent. */
+  readonly replaces?: { readonly requests: readonly SingleDraft[]; readonly reason: string };
 }
 
 export interface Refused {

@@ -57,7 +57,7 @@ export async function prepare(
   earlier: Draft["records"] = [],
 ): Promise<Prepared> {
   const preferred = new Set(unlocked.map(({ key }) => key));
-  const picked = new Set<string>();
+  const picked = new Set(input.keys);
   for (const [from, to] of swaps) picked.add(to).delete(from);
   const loadKeys = keyRing(context.times.createdAtMs, signal);
   const named = [input.by, ...(input.signers ?? [])].map((one) =>

@@ -20,6 +20,8 @@ export interface SignatureRequest {
   readonly record: LedgerRecord;
   readonly requester: string;
   readonly signers: readonly string[];
+  /** The public keys that have signed. */
+  readonly signedBy: readonly string[];
   /** The organisations that have yet to sign. Empty if the request only needs submitting. */
   readonly waitingFor: readonly string[];
   /** Unlike the stored status, this reflects expiry. */
@@ -87,6 +89,7 @@ function decode({ id, fields, last }: Approval, nowMs: bigint): SignatureRequest
       record,
       requester,
       signers: signers.map(({ oid = "" }) => oid),
+      signedBy: signers.flatMap(({ public_key = "", signature }) => (signature ? public_key : [])),
       waitingFor,
       status: statusAt(status, record, nowMs),
       declinedBy: fields.declined_by,

@@ -15,11 +15,22 @@ export const roles = ["provider", "buyer", "merchant", "assessor", "broker", "de
 
 export const applicationPath = (id: string) => `/v1/applications/${encodeURIComponent(id)}`;
 
+interface CodedKey {
+  readonly public_key: string;
+  readonly usage?: string;
+}
+
 /**
  * Both sides compute the code from all keys that an approval registers. If the portal supplied it, the portal could
  * substitute or add a key of its own.
  */
-export function confirmationCode({ kind, keys }: Pick<Application, "kind" | "keys">): string {
+export function confirmationCode({
+  kind,
+  keys,
+}: {
+  kind: Application["kind"];
+  keys: readonly [CodedKey, ...CodedKey[]];
+}): string {
   const all = keys.map(({ public_key, usage }) => `${usage} ${public_key}`).join("\n");
   const hex =
     kind === "key" && keys.length > 1 ? toHex(sha256(new TextEncoder().encode(all))) : keys[0].public_key;

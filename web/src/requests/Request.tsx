@@ -1,11 +1,14 @@
 import { statusOf, toHex } from "circula";
+import { useState } from "preact/hooks";
 import { to } from "../address.ts";
 import { thisNode } from "../api.ts";
 import { Answer } from "../components/Answer.tsx";
 import { Banner } from "../components/Banner.tsx";
+import { Button } from "../components/Button.tsx";
 import { Columns, Section } from "../components/Layout.tsx";
 import { PageHeader } from "../components/PageHeader.tsx";
 import { UserText } from "../components/UserText.tsx";
+import { DraftToSign } from "../draft/DraftToSign.tsx";
 import { paymentIn } from "../draft/payment.ts";
 import { asAnswer } from "../draft/problems.ts";
 import { RecordDocuments } from "../draft/RecordDocuments.tsx";
@@ -17,18 +20,21 @@ import { Party } from "../draft/review/Summary.tsx";
 import { Submitter } from "../draft/Submitter.tsx";
 import { ViewObject } from "../draft/ViewObject.tsx";
 import { WhenRunning } from "../draft/WhenRunning.tsx";
+import { useKeyNames } from "../identity/key_names.ts";
 import { useLoaded } from "../loaded.ts";
 import { Receipt } from "../proof/Receipt.tsx";
 import { type LoadedRequest, loadRequest } from "./load.ts";
 import { NextTask } from "./NextTask.tsx";
 import { RequestStatus } from "./RequestStatus.tsx";
 import { Respond } from "./Respond.tsx";
+import type { Takeover } from "./takeover.ts";
 import { words } from "./words.ts";
 
 export default function Request({ id }: { id: string }) {
   const say = words();
   const loaded = useLoaded((signal) => asAnswer(loadRequest(id, signal)), [id], { on: "circula-submitted" });
   const { value, again } = loaded;
+  const [takeover, setTakeover] = useState<Takeover>();
 
   return (
     <>
@@ -39,25 +45,39 @@ export default function Request({ id }: { id: string }) {
       >
         {value && say.from(<Party oid={value.request.stored.requester} state={value.state} />)}
       </PageHeader>
-      <Submitter onward={value && <NextTask after={value} />}>
-        {(submit) => (
-          <WhenRunning of={loaded}>
-            {(of) =>
-              of.request.status === "open" ? (
-                <Respond of={of} submit={submit} reload={again} />
-              ) : (
-                <Closed of={of} />
-              )
-            }
-          </WhenRunning>
-        )}
-      </Submitter>
+      {takeover ? (
+        <>
+          <Banner tone="info" title={say.takeover.title}>
+            {say.takeover.effect}
+          </Banner>
+          <DraftToSign
+            {...takeover}
+            onBack={() => setTakeover(undefined)}
+            onward={<Button href={to("tasks")}>{say.toDo}</Button>}
+          />
+        </>
+      ) : (
+        <Submitter onward={value && <NextTask after={value} />}>
+          {(submit) => (
+            <WhenRunning of={loaded}>
+              {(of) =>
+                of.request.status === "open" ? (
+                  <Respond of={of} submit={submit} reload={again} takeOver={setTakeover} />
+                ) : (
+                  <Closed of={of} />
+                )
+              }
+            </WhenRunning>
+          )}
+        </Submitter>
+      )}
     </>
   );
 }
 
-function Closed({ of: { request, draft, state, missing } }: { of: LoadedRequest }) {
+function Closed({ of: { request, draft, state, missing, context } }: { of: LoadedRequest }) {
   const say = words();
+  const names = useKeyNames(context.oid);
   const { status, stored, record } = request;
   const id = toHex(record.id);
   // The last signature is part of the submission, and is not stored in the request.
@@ -69,6 +89,7 @@ function Closed({ of: { request, draft, state, missing } }: { of: LoadedRequest 
           draft={draft}
           state={state}
           missing={wasSubmitted ? [] : missing}
+          names={names}
           showsDeadline={status === "expired"}
         />
       }

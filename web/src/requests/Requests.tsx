@@ -3,9 +3,11 @@ import { Button } from "../components/Button.tsx";
 import type { Column } from "../components/Table.tsx";
 import { LoadedTable } from "../components/Table.tsx";
 import { UserNote } from "../components/UserText.tsx";
+import { awaitsColleague, isTakenOver } from "../draft/money_requests.ts";
 import RequestSummary from "../draft/RequestSummary.tsx";
 import { listRequests, type SignatureRequest } from "../draft/requests.ts";
 import { dateColumn, organisationColumn } from "../ledger/columns.tsx";
+import { loadTasks } from "../ledger/deal/next.ts";
 import { Organisations } from "../ledger/NameLinks.tsx";
 import { useLoaded } from "../loaded.ts";
 import { refresh } from "../tasks/queue.ts";
@@ -19,13 +21,29 @@ interface Props {
   readonly isOpen: boolean;
 }
 
-/** The signature requests that await only other organisations, or the finished ones. */
+/** The signature requests that await only other organisations or colleagues, or the finished ones. */
 export default function Requests({ oid, tasks, isOpen }: Props) {
   const say = words();
 
-  const isShown = ({ status, waitingFor }: SignatureRequest) =>
-    status === "open" ? isOpen && waitingFor.length > 0 && !waitingFor.includes(oid) : !isOpen;
-  const load = async (signal: AbortSignal) => (await listRequests(oid, signal, isOpen)).filter(isShown);
+  const isShown = (
+    request: SignatureRequest,
+    all: readonly SignatureRequest[],
+    hasTask: ReadonlySet<string>,
+  ) => {
+    const { status, waitingFor } = request;
+    if (status !== "open") return !isOpen;
+    if (!isOpen || waitingFor.length === 0) return false;
+    if (!waitingFor.includes(oid)) return true;
+    return awaitsColleague(request) && hasTask.has(request.id) && !isTakenOver(request, all, oid);
+  };
+  const load = async (signal: AbortSignal) => {
+    const all = await listRequests(oid, signal, isOpen);
+    // A request whose work another record has done stays open, but has no task.
+    const own =
+      isOpen && all.some(awaitsColleague) ? await loadTasks({ for: oid, kind: "approval" }, signal) : [];
+    const hasTask = new Set(own.map(({ id }) => id));
+    return all.filter((one) => isShown(one, all, hasTask));
+  };
   const loaded = useLoaded(load, [], isOpen ? refresh : {});
   const deadline = ({ id, record }: SignatureRequest) => {
     const answered = tasks.filter(({ approval, next }) => approval === id && next.due_ms);

@@ -5,12 +5,14 @@ import { useEffect, useState } from "preact/hooks";
 import { to } from "../address.ts";
 import { Banner } from "../components/Banner.tsx";
 import { Button } from "../components/Button.tsx";
+import { Option } from "../components/Form.tsx";
 import { Section } from "../components/Layout.tsx";
 import { Problem } from "../components/Problem.tsx";
 import { canSignHere } from "../connection.ts";
 import { useFunding } from "../deals/use_funding.tsx";
 import { decline, type SingleDraft, submitOrAsk, submitOrGive, submittable } from "../draft/envelopes.ts";
 import { downloadDraft } from "../draft/files.ts";
+import { isBankRecord, totalOf } from "../draft/money_requests.ts";
 import { useOwnKeys, useSigningKeys } from "../draft/own_keys.ts";
 import { check, isAccepted, type Prepared } from "../draft/prepare.ts";
 import { asAnswer } from "../draft/problems.ts";
@@ -23,6 +25,7 @@ import { TextForm } from "../identity/TextForm.tsx";
 import { UnlockKeys } from "../identity/UnlockKeys.tsx";
 import { useAttempt } from "../identity/use_attempt.ts";
 import { fetchRequest, type LoadedRequest, missingIn } from "./load.ts";
+import { lacksSigners, type Takeover, takeoverOf } from "./takeover.ts";
 import { words } from "./words.ts";
 
 interface Props {
@@ -63,7 +66,12 @@ function useCurrentGroup(of: LoadedRequest, reload: () => void) {
 }
 
 /** Signs, submits or declines an open request. */
-export function Respond({ of: loaded, submit, reload }: Props & { reload: () => void }) {
+export function Respond({
+  of: loaded,
+  submit,
+  reload,
+  takeOver,
+}: Props & { reload: () => void; takeOver: (takeover: Takeover) => void }) {
   const { group, refresh } = useCurrentGroup(loaded, reload);
   const of = { ...loaded, group, missing: missingIn(group) };
   const { context, proofs } = of;
@@ -74,7 +82,8 @@ export function Respond({ of: loaded, submit, reload }: Props & { reload: () => 
   if (isDeclining) return <Decline of={of} submit={submit} cancel={() => setDeclining(false)} />;
 
   const isLocked = (key: string) => !keys.some((own) => own.key === key);
-  const action = actionFor([...group, ...holds], isLocked);
+  const takeover = takeoverOf(of, keys);
+  const action = lacksSigners(of) ? undefined : actionFor([...group, ...holds], isLocked);
   const sign = async () => {
     // Others may have responded during the review, and the ledger would execute even a declined draft.
     const latest = await refresh();
@@ -87,6 +96,7 @@ export function Respond({ of: loaded, submit, reload }: Props & { reload: () => 
     ];
     submit({
       envelopes,
+      isIndependent: isBankRecord(of.request.record),
       reviewed: reviewed.draft.records,
       awaited: missingIn([...latest, ...holds]).filter(isLocked),
     });
@@ -101,7 +111,11 @@ export function Respond({ of: loaded, submit, reload }: Props & { reload: () => 
           {words().changedWhy}
         </Banner>
       )}
+      {of.omitted && <Banner tone="warning">{words().omitted(of.omitted)}</Banner>}
+      {lacksSigners(of) && <Banner tone="warning">{words().takeover.lacksSigners}</Banner>}
+      {takeover === "blocked" && <Banner tone="info">{words().takeover.blocked}</Banner>}
       <Review
+        total={totalOf(reviewed.draft.records, of.state)}
         of={reviewed}
         missing={missingIn([...group, ...holds])}
         action={action}
@@ -110,13 +124,18 @@ export function Respond({ of: loaded, submit, reload }: Props & { reload: () => 
         isBusy={isBusy || isLoading}
         recheck={reload}
         funding={notice}
-        buttons={
+        buttons={[
+          typeof takeover === "object" && (
+            <Button kind={action ? undefined : "primary"} onClick={() => takeOver(takeover)}>
+              {words().takeover.button}
+            </Button>
+          ),
           canDecline && (
             <Button kind="danger" onClick={() => setDeclining(true)}>
               {words().decline}
             </Button>
-          )
-        }
+          ),
+        ]}
         fileButtons={
           <>
             {group.map((one, at) => (
@@ -146,6 +165,22 @@ function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
   const { draft, state, missing, context } = of;
 
   const [refusal, setRefusal] = useState<Prepared["forecast"][number]>();
+  const [chosen, setChosen] = useState<readonly number[]>([]);
+  const isBatch = isBankRecord(of.request.record) && of.group.length > 1;
+  const declined = awaitingUs(
+    chosen.length > 0 ? { ...of, group: of.group.filter((_, at) => chosen.includes(at)) } : of,
+  );
+  const choice = (at: number) =>
+    isBatch && (
+      <Option
+        checked={chosen.includes(at)}
+        onChange={(isChosen) =>
+          setChosen(isChosen ? [...chosen, at] : chosen.filter((other) => other !== at))
+        }
+      >
+        {say.declineOne(at + 1)}
+      </Option>
+    );
   const keys = useSigningKeys().filter(
     ({ key, usage }) => missing.includes(key) || usage === "officer" || usage === "cdo",
   );
@@ -153,7 +188,7 @@ function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
     const text = reason.normalize();
     if (!text) return say.noReason;
     if (new TextEncoder().encode(text).length > maxReasonBytes) return say.longReason;
-    const envelope = decline(awaitingUs(of), text, keys, context);
+    const envelope = decline(declined, text, keys, context);
     // Even a refused record stays in the log, with any personal information in its reason.
     const { forecast } = await check(
       newDraft(
@@ -168,7 +203,7 @@ function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
   const back = <Button onClick={cancel}>{draftWords().back}</Button>;
   return (
     <Section title={say.declineRequest}>
-      <Records records={draft.records} state={state} />
+      <Records records={draft.records} state={state} noteAt={choice} />
       {keys.length === 0 ? (
         <>
           <p>{say.declineKey}</p>
@@ -176,7 +211,7 @@ function Decline({ of, submit, cancel }: Props & { cancel: () => void }) {
         </>
       ) : (
         <TextForm
-          submit={say.declineRequest}
+          submit={isBatch ? say.declineSome(declined.length, of.group.length) : say.declineRequest}
           label={say.reason}
           hint={say.reasonHint}
           send={send}

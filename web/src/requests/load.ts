@@ -3,6 +3,7 @@ import { thisNode } from "../api.ts";
 import { type SigningContext, signingContext } from "../draft/context.ts";
 import type { SingleDraft } from "../draft/envelopes.ts";
 import { linked } from "../draft/linked_requests.ts";
+import { isBankRecord } from "../draft/money_requests.ts";
 import { check, isAccepted } from "../draft/prepare.ts";
 import { proveNames } from "../draft/prove_names.ts";
 import { pendingRequests, statusAt } from "../draft/requests.ts";
@@ -20,6 +21,8 @@ export interface LoadedRequest extends Reviewed {
   /** The request and those linked to it, in the order of submission. They are reviewed and signed together. */
   readonly group: readonly Fetched[];
   readonly missing: readonly string[];
+  /** The number of requests of its batch that the ledger would refuse. */
+  readonly omitted?: number;
 }
 
 export async function loadRequest(id: string, signal: AbortSignal): Promise<LoadedRequest> {
@@ -33,8 +36,14 @@ export async function loadRequest(id: string, signal: AbortSignal): Promise<Load
     linked(first, pending).map((one) => (one.id === id ? request : fetchRequest(one.id, context, signal))),
   );
   const loaded = await reviewOf(request, group, context, signal);
-  // A hold that the buyer can no longer cover must not hold up its contract.
   const refused = loaded.forecast.map((outcome) => !isAccepted(outcome));
+  if (isBankRecord(request.record)) {
+    // The refused records of a batch are reviewed once the others are done.
+    const good = group.filter((_, at) => !refused[at]);
+    if (good.length === 0 || good.length === group.length) return loaded;
+    return { ...(await reviewOf(request, good, context, signal)), omitted: group.length - good.length };
+  }
+  // A hold that the buyer can no longer cover must not hold up its contract.
   const rest = group.filter(({ record }, at) => !(at > 0 && record.name === "HOLD" && refused[at]));
   return rest.length === group.length ? loaded : reviewOf(request, rest, context, signal);
 }

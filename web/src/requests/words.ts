@@ -29,6 +29,20 @@ export const words = inBothLanguages(
     reasonHint:
       "Visible to all signers. Up to 200 letters or 66 Chinese characters. Omit personal information.",
     longReason: "The reason is too long. Shorten it.",
+    declineOne: (number: number) => `Decline record ${number}`,
+    declineSome: (count: number, total: number) => `Decline ${count} of ${total}`,
+    omitted: (count: number) =>
+      `Left out of this batch, because the ledger would refuse them: ${count}. Any that still need an answer stay under To do.`,
+    takeover: {
+      button: "Take over",
+      title: "You are taking over this request",
+      effect: "This is the same request, drafted again for your key. Every other signer must sign it again.",
+      reason: "Taken over by a colleague",
+      blocked:
+        "You cannot take this request over. Ask an officer or the CDO to decline it, so that its requester can create a new one.",
+      lacksSigners:
+        "This request names fewer people than your approval policy requires. Take it over to add them.",
+    },
     yourContract: "Your contract",
     changes: {
       before: "Current price",
@@ -67,6 +81,17 @@ export const words = inBothLanguages(
     declineKey: "拒签须先解锁指定的签署密钥、管理员密钥或首席数据官密钥。",
     reasonHint: "各签署方均可见。最多 66 个汉字或 200 个字母，请勿填写个人信息。",
     longReason: "理由过长，请删减。",
+    declineOne: (number) => `拒签第 ${number} 条记录`,
+    declineSome: (count, total) => `拒签 ${count} 条（共 ${total} 条）`,
+    omitted: (count) => `本批另有 ${count} 条记录会被账本拒绝，未列入。其中仍需处理的会留在待办中。`,
+    takeover: {
+      button: "接手",
+      title: "您正在接手此请求",
+      effect: "内容不变，已按您的密钥重新起草。其他签署方须重新签署。",
+      reason: "已由同事接手",
+      blocked: "您无法接手此请求。请管理员或首席数据官拒签，再由发起方重新发起。",
+      lacksSigners: "此请求的签署人数少于本机构审批策略的要求。请接手以补足签署人。",
+    },
     yourContract: "您的合同",
     changes: {
       before: "目前价格",

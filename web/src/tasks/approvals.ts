@@ -3,6 +3,7 @@
 import type { Json } from "circula";
 import { isJsonObject, toView } from "circula/internal";
 import { linked } from "../draft/linked_requests.ts";
+import { awaitsColleague, isBankRecord, isTakenOver } from "../draft/money_requests.ts";
 import { type Approval, bodyOf, decodeRequests, type SignatureRequest } from "../draft/requests.ts";
 import { forms } from "../forms/catalogue.ts";
 import { loadTasks } from "../ledger/deal/next.ts";
@@ -17,11 +18,19 @@ export async function withApprovals(
   signal: AbortSignal,
 ): Promise<Task[]> {
   const open = decodeRequests(approvals, nowMs).filter(({ status }) => status === "open");
+  // The node reports no task for a payment whose reference another record has used.
+  const isRecorded = ({ id, record, waitingFor }: SignatureRequest) =>
+    isBankRecord(record) && waitingFor.includes(reader) && !tasks.some((task) => task.id === id);
   // A void draft completes no task, so that the task gets its form back.
   const pending = open.filter(
-    ({ id }) => !tasks.some((task) => task.id === id && task.next.action === "redraft"),
+    (request) =>
+      !tasks.some((task) => task.id === request.id && task.next.action === "redraft") &&
+      !isTakenOver(request, open, reader) &&
+      !isRecorded(request),
   );
-  const toSign = pending.filter((request) => tasks.some(({ id }) => id === request.id));
+  const toSign = pending.filter(
+    (request) => tasks.some(({ id }) => id === request.id) && !awaitsColleague(request),
+  );
   const requests = pending.map(viewOf);
   const approvalOf = (task: Task) => {
     // Anyone can open a request, so one must never hide the means to stop a key or a proposal.
@@ -52,7 +61,9 @@ export async function withApprovals(
     const isSooner = Number(task.next.due_ms) <= expiresMs;
     return { ...task, approval, needsSignature: true, next: { ...task.next, ...(!isSooner && expiry) } };
   };
-  const rows = tasks.filter(({ id }) => !toSign.some((request) => request.id === id)).map(marked);
+  const rows = tasks
+    .filter(({ id, next }) => next.action === "redraft" || !open.some((request) => request.id === id))
+    .map(marked);
   const hasRow = ({ id }: { id: string }) => rows.some((row) => row.approval === id && row.needsSignature);
 
   // An exchange signs a contract without owing it, and must still do so before the order expires.
@@ -69,10 +80,15 @@ export async function withApprovals(
   const listed = new Set<SignatureRequest>();
   for (const request of toSign) {
     if (listed.has(request)) continue;
-    const group = linked(request, pending);
+    const isBatch = isBankRecord(request.record);
+    const group = linked(request, isBatch ? toSign.filter((one) => !listed.has(one)) : pending);
     for (const one of group) listed.add(one);
     const task = tasks.find(({ id }) => id === request.id);
-    if (task && !group.some(hasRow)) rows.push({ ...task, requested: group.map(({ record }) => record) });
+    if (!task || group.some(hasRow)) continue;
+    const requested = group.map(({ record }) => record);
+    rows.push(
+      isBatch ? { ...task, requested: [request.record], more: group.length - 1 } : { ...task, requested },
+    );
   }
   return rows;
 }

@@ -85,7 +85,7 @@ export function taskColumns(tasks: readonly Task[], nowMs: number): [Column<Task
             {applicantOf(task) && <UserText text={applicantOf(task) ?? ""} />}
           </div>
           {task.requested?.map((record, at) => (
-            <RequestSummary key={task.id + at} record={record} />
+            <RequestSummary key={task.id + at} record={record} more={task.more} />
           ))}
           {task.next.cause && <Cause of={task.next.cause} />}
           {task.next.blocked && <div class="quiet">{blockedReason(task.next.blocked.code)}</div>}

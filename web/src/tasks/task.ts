@@ -39,6 +39,8 @@ export interface Task extends TaskSubject<TaskFields> {
   readonly needsSignature?: boolean;
   /** The records to sign, if the task is itself a signature request. */
   readonly requested?: readonly LedgerRecord[] | undefined;
+  /** The number of further requests in the same batch. */
+  readonly more?: number;
   /** The page of work that has no task form. */
   readonly href?: string | undefined;
 }

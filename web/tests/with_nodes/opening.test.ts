@@ -33,7 +33,7 @@ const product = "泊位利用率";
 const data = "泊位,利用率\nB1,20\nB2,35\n";
 const kept = () => join(operator, "customer.json");
 
-/** As in docs/operations/install.md. */
+/** As the pilot of docs/operations/install.md. */
 async function signInAsStaff(): Promise<Page> {
   const page = await startDevice("staff");
   const app = join(site.directory, "circula.html");

@@ -80,6 +80,7 @@ export function Signers({
           </div>
         </div>
       ))}
+      {signers.some(({ key }) => names?.has(key)) && <p class="quiet">{say.namesUnproven}</p>}
       {showsDeadline && <p class="quiet">{say.expires(moment(expiresMs))}</p>}
       <Disclosure title={say.keys} open={showsKeys}>
         {signers.map(({ key, owner, proven }) => (

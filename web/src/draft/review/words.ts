@@ -22,6 +22,8 @@ export const words = inBothLanguages(
     ownerUnproven: "Key owner unverified",
     expires: (moment: string) => `Signing deadline: ${moment}`,
     keyName: "Key holder",
+    namesUnproven: "The portal reports the names of people. The ledger proves only their keys.",
+    more: (records: number) => `and ${records} more in this batch`,
     usages: {
       cdo: "CDO key",
       finance: "Finance key",
@@ -47,6 +49,8 @@ export const words = inBothLanguages(
     ownerUnproven: "密钥归属未经验证",
     expires: (moment) => `签署截止时间：${moment}`,
     keyName: "密钥持有人",
+    namesUnproven: "人员姓名由门户提供，账本只证明其密钥。",
+    more: (records) => `同批另有 ${records} 条记录`,
     usages: { cdo: "首席数据官密钥", finance: "财务密钥", officer: "管理员密钥", system: "系统密钥" },
   },
 );

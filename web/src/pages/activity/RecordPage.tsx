@@ -25,6 +25,7 @@ import { ActivityLink, BlockLink, entryColumns, NotFound, Outcome } from "./part
 import { words } from "./words.ts";
 
 const Effects = lazy(async () => ({ default: (await import("./Effects.tsx")).Effects }));
+const People = lazy(() => import("./People.tsx"), { isQuiet: true });
 
 export default function RecordPage({ path: [id = ""], query, who }: PageProps) {
   const index = numberIn(query.get("entry"));
@@ -36,7 +37,7 @@ export default function RecordPage({ path: [id = ""], query, who }: PageProps) {
       {(found) => {
         switch (found.state) {
           case "final":
-            return <Final record={found} isMember={Boolean(who)} />;
+            return <Final record={found} reader={who?.oid} />;
           case "envelope":
             return (
               <>
@@ -62,7 +63,7 @@ export default function RecordPage({ path: [id = ""], query, who }: PageProps) {
   );
 }
 
-function Final({ record, isMember }: { record: FinalRecord; isMember: boolean }) {
+function Final({ record, reader }: { record: FinalRecord; reader: string | undefined }) {
   const { entry, block, effects, full } = record;
 
   const say = words();
@@ -90,11 +91,11 @@ function Final({ record, isMember }: { record: FinalRecord; isMember: boolean })
           {full?.detail && <Cause of={full} />}
         </Banner>
       )}
-      <Columns side={<Overview {...record} />}>
+      <Columns side={<Overview {...record} reader={reader} />}>
         {full ? (
           <Content full={full} />
         ) : (
-          <Banner tone="info" actions={!isMember && <Button href={signInLink()}>{say.signIn}</Button>}>
+          <Banner tone="info" actions={!reader && <Button href={signInLink()}>{say.signIn}</Button>}>
             {record.isWithheld ? say.withheld : say.restricted}
           </Banner>
         )}
@@ -116,8 +117,11 @@ function Content({ full }: { full: NonNullable<FinalRecord["full"]> }) {
   );
 }
 
-function Overview({ entry, block, full }: FinalRecord) {
+function Overview({ entry, block, full, reader = "" }: FinalRecord & { reader: string | undefined }) {
   const say = words();
+  const own = full
+    ? [full.author, ...full.signers].flatMap(({ key, oid }) => (oid === reader ? key : []))
+    : [];
   const signers =
     full &&
     new Map(
@@ -133,7 +137,10 @@ function Overview({ entry, block, full }: FinalRecord) {
           [say.time, moment(block.time_ms)],
           [say.block, <BlockLink height={block.height} />],
           [say.author, full?.author.oid && <Organisation oid={full.author.oid} />],
-          [say.signedBy, signers && [...signers.values()]],
+          [
+            say.signedBy,
+            signers && [...signers.values(), own.length > 0 && <People keys={own} reader={reader} />],
+          ],
         ]}
       />
       <Disclosure title={say.details}>

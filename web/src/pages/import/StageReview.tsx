@@ -14,6 +14,7 @@ import { Records } from "../../draft/review/Records.tsx";
 import { Signers } from "../../draft/review/Signers.tsx";
 import { words as draftWords } from "../../draft/words.ts";
 import { AppSteps } from "../../identity/app_steps/AppSteps.tsx";
+import { useKeyNames } from "../../identity/key_names.ts";
 import { UnlockKeys } from "../../identity/UnlockKeys.tsx";
 import { language } from "../../language.ts";
 import { useLoaded } from "../../loaded.ts";
@@ -45,6 +46,7 @@ export function StageReview({ stage: { name, drafts }, rows, context, onConfirm 
     awaited.length === 0 ? actions.signAndSubmit : awaited.length < missing.length && actions.sign;
   const canUnlock = canSignHere && awaited.some((key) => oids.get(key) === context.oid);
   const totals = useLoaded((signal) => signedAmounts(records, signal), []);
+  const names = useKeyNames(context.oid);
   const [first] = drafts;
   if (totals.problem) return <Problem problem={totals.problem} />;
   if (!first || !state || !totals.value) return <Loading />;
@@ -54,6 +56,7 @@ export function StageReview({ stage: { name, drafts }, rows, context, onConfirm 
       state={state}
       missing={missing}
       unlocked={unlocked}
+      names={names}
       showsDeadline={awaited.length > 0}
     />
   );

@@ -19,13 +19,18 @@ import { Operator } from "./Operator.tsx";
 const Applicant = lazy(() => import("./Applicant.tsx"));
 const ApplicationForm = lazy(() => import("./ApplicationForm.tsx"));
 const Joining = lazy(() => import("./site/Joining.tsx"));
+const StaffKey = lazy(() => import("../../joining/StaffKey.tsx"));
 const RegisterKeys = lazy(() => import("./RegisterKeys.tsx"));
 
-/** "#/join/OPERATOR" applies for membership, "?for=key" and "?for=lost" for a key. "?for=setup" follows the first sign-in. */
+/**
+ * "#/join/OPERATOR" applies for membership, "?for=key" and "?for=lost" for a key. "?for=setup" follows the first sign-in.
+ * "?for=staff" creates a key for a deployment's description.
+ */
 export default function Join({ who, path: [operator], query }: PageProps) {
   const wanted = query.get("for");
   const next = query.get("next");
   if (isSite) return <Joining key={wanted} wanted={wanted} />;
+  if (wanted === "staff" && isSigningApp) return <StaffKey />;
   if (wanted === "setup")
     return who ? (
       <RegisterKeys oid={who.oid} next={next?.startsWith("#/") ? next : to("")} />

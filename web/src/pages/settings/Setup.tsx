@@ -1,7 +1,10 @@
 import { useState } from "preact/hooks";
+import { Button } from "../../components/Button.tsx";
 import { LanguageSwitch } from "../../components/LanguageSwitch.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import StaffKey from "../../joining/StaffKey.tsx";
+import { words as staffWords } from "../../joining/staff_words.ts";
 import { language } from "../../language.ts";
 import { ConnectionForm } from "./ConnectionForm.tsx";
 import { words } from "./words.ts";
@@ -9,6 +12,7 @@ import { words } from "./words.ts";
 /** Replaces the shell until the signing app has a node. */
 export function Setup({ isFromDisk }: { isFromDisk: boolean }) {
   const [, setCurrent] = useState(language());
+  const [isStaff, setStaff] = useState(false);
 
   const say = words();
 
@@ -19,12 +23,19 @@ export function Setup({ isFromDisk }: { isFromDisk: boolean }) {
         <LanguageSwitch redraw={() => setCurrent(language())} />
       </header>
       <main class="stack">
-        {isFromDisk ? (
+        {isStaff ? (
+          <StaffKey />
+        ) : isFromDisk ? (
           <>
             <PageHeader title={say.setup}>{say.setupWhy}</PageHeader>
             <Section>
               <ConnectionForm />
             </Section>
+            <div class="actions">
+              <Button kind="link" onClick={() => setStaff(true)}>
+                {staffWords().title}
+              </Button>
+            </div>
           </>
         ) : (
           <PageHeader title={say.notFromDisk}>{say.notFromDiskWhy}</PageHeader>

@@ -30,7 +30,7 @@ const views = ["own", "waiting", "finished"] as const;
 export default membersOnly((props) => {
   const [id] = props.path;
   if (!id) return <Queue {...props} />;
-  return props.page === "inbox" ? <Request id={id} /> : <Form {...props} />;
+  return props.page === "inbox" ? <Request key={id} id={id} /> : <Form {...props} />;
 });
 
 /** Loads once, because a refresh would remove the result of a form as soon as its task is complete. */

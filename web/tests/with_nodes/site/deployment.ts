@@ -41,9 +41,11 @@ async function deploy(): Promise<() => Promise<void>> {
   };
 }
 
-export function useDeployment(): void {
+/** `prepare` can put files into its directory first. */
+export function useDeployment(prepare?: () => Promise<void>): void {
   beforeAll(async () => {
     site.directory = running ?? mkdtempSync(join(tmpdir(), "circula-site-"));
+    await prepare?.();
     const remove = running ? undefined : await deploy();
     Object.assign(site, await act<Site>("describe"));
     return remove;
