@@ -3,6 +3,7 @@
 
 #include "cli/import/batch_signing.h"
 #include "cli/import/import_review.h"
+#include "cli/import/transfer_list.h"
 #include "cli/submit/submission.h"
 #include "cli/summaries/shown_draft.h"
 #include "client/files/local_file.h"
@@ -113,8 +114,14 @@ Result<int> sign_import_drafts(Shell& shell, const Arguments& arguments) {
   for (ReceivedDraft& received : open) drafts.push_back(&received.draft);
   CIRCULA_TRY(const Review review, review_drafts(importer, drafts));
   if (!open.empty()) {
-    CIRCULA_TRY(
-        review_and_sign(importer, review_text(review) + (shell.terminal().style().yes ? "" : text), drafts));
+    StatementLines lines;
+    for (const ReceivedDraft& received : open) {
+      CIRCULA_TRY(auto saved, saved_lines(received.path));
+      lines.merge(saved);
+    }
+    CIRCULA_TRY(const auto transfers, transfer_list(importer, drafts, lines));
+    CIRCULA_TRY(review_and_sign(
+        importer, transfers + review_text(review) + (shell.terminal().style().yes ? "" : text), drafts));
   }
   boost::json::array incomplete;
   for (const ReceivedDraft& received : open) {

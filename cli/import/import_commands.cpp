@@ -123,7 +123,8 @@ void resolve_aliases(const imports::Kind& kind, Names& names, InputSheet& sheet)
   for (InputRow& row : sheet.rows) {
     for (auto& cell : row.cells) {
       const std::string text = text_at(row.cells, cell.key());
-      if (!text.starts_with('@') || !kind.find(cell.key())->type.starts_with("organisation")) continue;
+      const imports::Column* column = kind.find(cell.key());
+      if (!text.starts_with('@') || column == nullptr || !column->type.starts_with("organisation")) continue;
       if (const auto oid = names.oid(text)) cell.value() = *oid;
     }
   }
@@ -139,8 +140,10 @@ void resolve_files(const imports::Kind& kind, const std::string& own, const std:
       continue;
     for (auto& cell : row.cells) {
       const std::string text = text_at(row.cells, cell.key());
-      const std::string& type = kind.find(cell.key())->type;
-      if (!text.starts_with(kPrefix) || (type != "digest" && type != "document")) continue;
+      const imports::Column* column = kind.find(cell.key());
+      if (!text.starts_with(kPrefix) || column == nullptr ||
+          (column->type != "digest" && column->type != "document"))
+        continue;
       const std::string path = directory / text.substr(kPrefix.size());
       if (!file_bytes(path)) continue;
       if (const auto digest = plain_digest(path)) cell.value() = crypto::to_hex(digest->view());
@@ -301,7 +304,8 @@ std::span<const Command> import_commands() {
       import_command("import products", "Import, certify and list products",
                      "products.xlsx --set exchange=@exchange-a"),
       import_command("import members", "Import members (exchange)", "members.csv --check"),
-      import_command("import deposits", "Import deposits (settlement bank)",
+      import_command("import deposits",
+                     "Import deposits and payout results from a statement (settlement bank)",
                      "deposits.csv --set exchange=@exchange-a"),
       {"import sign", "Sign and submit the drafts of an import", importing::kImportSignOptions,
        &importing::sign_import_drafts, "products.xlsx.drafts/list-3fa9c1d20b7e.json"},

@@ -100,11 +100,11 @@ Result<Review> review_drafts(Importer& importer, const std::vector<DraftFile*>& 
 
 Result<void> review_rows(Review& review, const InputSheet& sheet, const SheetPlan& plan,
                          const std::set<std::size_t>& rows) {
-  // A product's earlier stages contain no price, but they lead to its listing.
+  // A product's earlier stages contain no price, but they lead to its listing. Nor does a payout's result have its amount.
   const bool has_totals = !review.deposits.empty() || !review.prices.empty();
   for (std::size_t at = 0; at < plan.rows.size(); ++at) {
     const imports::RowPlan& row = plan.rows[at];
-    Totals* totals = has_totals ? nullptr : &review.prices;
+    Totals* totals = has_totals ? nullptr : (row.exchange.empty() ? &review.prices : &review.payouts);
     if (!rows.contains(at)) {
       OmittedRows& omitted =
           review.omitted[std::string(row.status() == "ready" ? "other_stage" : row.status())];
@@ -123,6 +123,7 @@ std::string totals_text(const Review& review) {
                         review.records) +
                      "\n";
   if (!review.deposits.empty()) text += tr("  Total of the deposits: {}\n", amounts_text(review.deposits));
+  if (!review.payouts.empty()) text += tr("  Total of the payouts: {}\n", amounts_text(review.payouts));
   if (!review.prices.empty()) text += tr("  Total of the prices: {}\n", amounts_text(review.prices));
   return text;
 }
@@ -147,6 +148,7 @@ boost::json::object review_json(const Review& review) {
                            {"prices", amounts_json(review.prices)}};
   if (review.stage.empty()) return json;
   json["stage"] = review.stage;
+  if (!review.payouts.empty()) json["payouts"] = amounts_json(review.payouts);
   json["left_out"] = std::move(omitted);
   return json;
 }

@@ -19,7 +19,7 @@ struct Review {
   std::string
       stage;  // a key of definitions/import/words.json; empty for a cosigner, whose drafts can have several
   std::size_t records = 0;
-  Totals deposits = {}, prices = {};
+  Totals deposits = {}, prices = {}, payouts = {};
   std::map<std::string, OmittedRows> omitted = {};  // by status; known only to a signer who has the file
 };
 

@@ -5,6 +5,7 @@
 
 #include "cli/import/batch_signing.h"
 #include "cli/import/import_words.h"
+#include "cli/import/transfer_list.h"
 #include "client/files/local_file.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
@@ -111,8 +112,12 @@ class ImportRun {
     CIRCULA_TRY(review_rows(review, sheet_, result_.plan, rows));
     result_.reviews.push_back(review);
     if (options_.only_checks) return {};
+    CIRCULA_TRY(
+        const auto transfers,
+        transfer_list(importer_, drafts, statement_lines(sheet_, result_.plan, {rows.begin(), rows.end()})));
     CIRCULA_TRY(review_and_sign(
-        importer_, findings() + review_text(review) + tables::reading_text(sheet_.reading, "  "), drafts));
+        importer_, findings() + transfers + review_text(review) + tables::reading_text(sheet_.reading, "  "),
+        drafts));
     return send_stage(stage, batches, review.records);
   }
 
@@ -132,6 +137,7 @@ class ImportRun {
       if (!missing.empty()) {
         const std::string path = draft_path(stage, batch);
         CIRCULA_TRY(write_text(path, write_draft(batch.draft)));
+        CIRCULA_TRY(save_lines(path, statement_lines(sheet_, result_.plan, batch.rows)));
         note_draft(path, batch, missing);
         continue;
       }

@@ -23,6 +23,7 @@
 #include "node/runtime/metrics.h"
 #include "node/views/disposals_view.h"
 #include "node/views/market_view.h"
+#include "node/views/organisation_names_view.h"
 #include "node/views/sale_postings.h"
 #include "node/views/titled_view.h"
 
@@ -176,6 +177,7 @@ std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, const
   names = followed_names.get();
   all.push_back(std::move(followed_names));
   all.push_back(std::make_unique<views::TitledView>());
+  all.push_back(std::make_unique<views::OrganisationNamesView>());
   all.push_back(std::make_unique<views::MarketView>());
   all.push_back(std::make_unique<CoverageView>(backend));
   all.push_back(std::make_unique<UnusedView>(backend));

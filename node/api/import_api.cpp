@@ -1,10 +1,12 @@
 // POST /v1/imports/plan: the problems and next records of a table's rows (definitions/import/README.md).
 
+#include <boost/algorithm/string/join.hpp>
 #include <boost/json.hpp>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/json_text.h"
+#include "ledger/money/funds.h"
 #include "node/api/access.h"
 #include "node/api/context.h"
 #include "node/api/recorded_deposits.h"
@@ -13,6 +15,7 @@
 #include "node/imports/plan.h"
 #include "node/messages/message_json.h"
 #include "node/runtime/clock.h"
+#include "node/views/organisation_names_view.h"
 #include "node/views/titled_view.h"
 
 namespace circula::node::api {
@@ -51,6 +54,16 @@ class ImportFacts {
     if (key == imports::kGenesisTimeFact)
       return std::optional(std::to_string(backend_.genesis().message().time_ms() / 1000));
     if (key.starts_with(imports::kDepositsPrefix)) return deposits_.fact(key);
+    if (key.starts_with(imports::kKeysPrefix)) return keys(key.substr(imports::kKeysPrefix.size()));
+    if (key.starts_with(imports::kPaidPrefix))
+      return payout_reference(key, ledger::proto::PAYOUT_STATUS_PAID);
+    if (key.starts_with(imports::kReturnedPrefix))
+      return payout_reference(key, ledger::proto::PAYOUT_STATUS_RETURNED);
+    if (key.starts_with(imports::kNamedPrefix) || key.starts_with(imports::kSimilarPrefix)) {
+      CIRCULA_TRY(const auto rows, followed_.read());
+      CIRCULA_TRY(auto codes, views::named_organisations(rows, key));
+      return std::optional(std::move(codes));
+    }
     if (key.starts_with(imports::kTitledPrefix)) {
       CIRCULA_TRY(const auto rows, followed_.read());
       CIRCULA_TRY(auto ids, views::titled_objects(rows, key));
@@ -60,6 +73,29 @@ class ImportFacts {
     // The planner reads unique/ only for public objects, and for a settlement bank's own references.
     const bool is_readable = subject && (key.starts_with("unique/") || caller_.may_read_subject(key));
     return is_readable ? std::optional(subject->fields) : std::nullopt;
+  }
+
+  [[nodiscard]] ledger::Result<std::optional<std::string>> keys(const std::string& prefix) const {
+    constexpr std::size_t kKeysMax = 1'000;
+    CIRCULA_TRY(auto found, backend_.index().subjects(prefix, {}, kKeysMax));
+    std::erase_if(found, [this](const std::string& key) { return !caller_.may_read_subject(key); });
+    return std::optional(boost::join(found, " "));
+  }
+
+  [[nodiscard]] ledger::Result<std::optional<std::string>> payout_reference(
+      const std::string& fact, ledger::proto::PayoutStatus status) const {
+    const ledger::SubjectKey key = fact.substr(fact.find('/') + 1);
+    std::optional<std::string> digest;
+    CIRCULA_TRY(const auto payout, backend_.subject(key));
+    if (!payout || !caller_.may_read_subject(key)) return digest;
+    CIRCULA_TRY(const auto rows, backend_.index().history(key, 0, payout->count()));
+    for (const ledger::HistoryRow& row : rows) {
+      CIRCULA_TRY(const auto effect, ledger::decode_effect(row.effect));
+      if (ledger::proto::PayoutEnded ended; effect.type == ledger::kEffectPayoutEnded &&
+                                            ended.ParseFromString(effect.fields) && ended.status() == status)
+        digest = ended.bank_reference().digest();
+    }
+    return digest;
   }
 
   const Backend& backend_;
@@ -110,6 +146,7 @@ boost::json::object import_row_view(const boost::json::value& number, const impo
                            {"problems", import_problems_view(plan.problems)},
                            {"fixed", import_problems_view(plan.fixed)}};
   if (!plan.subject.empty()) view["subject"] = plan.subject;
+  if (!plan.exchange.empty()) view["exchange"] = plan.exchange;
   if (plan.amount)
     view["amount"] = {{"currency", plan.amount->currency},
                       {"amount_minor", std::to_string(plan.amount->minor)}};
@@ -137,8 +174,9 @@ ledger::Result<void> check_import_rows(const imports::Kind& kind, const boost::j
       return invalid_import_member("row");
     if (!row->contains("cells") || !row->at("cells").is_object()) return invalid_import_member("cells");
     for (const auto& cell : row->at("cells").get_object()) {
-      if (kind.find(cell.key()) == nullptr &&
-          !(kind.name == "deposits" && cell.key() == imports::kReversalCell))
+      const bool is_derived = cell.key() == imports::kReversalCell || cell.key() == imports::kPayoutCell ||
+                              cell.key() == imports::kFlowCell;
+      if (kind.find(cell.key()) == nullptr && !(kind.name == "deposits" && is_derived))
         return invalid_import_member(cell.key());
     }
   }

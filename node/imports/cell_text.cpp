@@ -144,6 +144,12 @@ CellTexts cell_texts(const boost::json::value& cell, std::string_view language, 
   return out;
 }
 
+std::string first_text(const boost::json::object& cells, std::string_view column) {
+  const auto* cell = cells.if_contains(column);
+  const auto texts = cell == nullptr ? std::vector<std::string>() : cell_texts(*cell, "zh").texts;
+  return texts.empty() ? "" : texts.front();
+}
+
 std::string clean_text(std::string_view text) {
   return normalised(visible_text(text).text, UnicodeForm::kNfc);
 }

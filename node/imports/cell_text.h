@@ -19,6 +19,9 @@ struct CellTexts {
 [[nodiscard]] CellTexts cell_texts(const boost::json::value& cell, std::string_view language,
                                    std::string_view preferred = {});
 
+// The first text of a row's cell; empty if it has none.
+[[nodiscard]] std::string first_text(const boost::json::object& cells, std::string_view column);
+
 // In NFC, with single spaces and without invisible characters.
 [[nodiscard]] std::string clean_text(std::string_view text);
 // How clean_text() changes a text, other than by trimming it, as keys of `changes` in definitions/import/words.json.

@@ -11,6 +11,8 @@
 #include "ledger/values/calendar.h"
 #include "node/imports/cell_text.h"
 #include "node/imports/lost_digits.h"
+#include "node/imports/payer.h"
+#include "node/imports/payout_rows.h"
 
 namespace circula::node::imports {
 namespace {
@@ -46,8 +48,11 @@ std::vector<RecordedDeposit> deposits_of_amount(const Row& row, const proto::Fun
   return recorded_deposits(row, fmt::format("{}/{}", wanted.amount_minor(), account));
 }
 
-bool is_same_deposit(const std::optional<proto::DepositState>& deposit, const proto::FundsIn& wanted) {
-  return deposit && deposit->oid() == wanted.oid() && deposit->amount_minor() == wanted.amount_minor();
+// Without a code in the row, a person may have chosen the member, or corrected it since.
+bool is_same_deposit(const Row& row, const std::optional<proto::DepositState>& deposit,
+                     const proto::FundsIn& wanted) {
+  return deposit && (row.value("member") == nullptr || deposit->oid() == wanted.oid()) &&
+         deposit->amount_minor() == wanted.amount_minor();
 }
 
 void compare_deposit(Row& row, const proto::FundsIn& wanted, const std::string& subject) {
@@ -61,10 +66,12 @@ void compare_deposit(Row& row, const proto::FundsIn& wanted, const std::string& 
   const auto has_other_date = [&](const RecordedDeposit& one) {
     return ledger::day_of(one.value_date_s) != ledger::day_of(wanted.value_date_s());
   };
-  if (!is_same_deposit(deposit, wanted) ||
+  if (!is_same_deposit(row, deposit, wanted) ||
       (row.value("value_date") != nullptr &&
        std::ranges::any_of(recorded_deposits(row, subject), has_other_date)))
-    row.report("reference", "reference_used", row.plan.label, ledger::shown_key(subject));
+    return row.report("reference", "reference_used", row.plan.label, ledger::shown_key(subject));
+  if (!wanted.oid().empty() && wanted.oid() != deposit->oid())
+    row.note({"member_name", "other_payer", row.raw_text("member_name"), deposit->oid()});
 }
 
 // Somebody may have recorded the transfer by hand, with another spelling of its reference.
@@ -96,11 +103,33 @@ void check_reversal(Row& row, const proto::FundsIn& reversed,
   }
 }
 
-proto::FundsIn deposit_in(Row& row) {
+std::string settlement_bank_of(const Row& row, const proto::BankAppointments& appointments,
+                               const ledger::Venue& venue) {
+  const auto newest = row.read<proto::BankState>(ledger::bank_key(venue));
+  return newest ? ledger::bank_at(appointments, venue, newest->bank(), row.now_s()) : "";
+}
+
+// A statement is of one account. A payer's name must not choose it, because the payer may belong to another exchange.
+std::string account_holder(Row& row, const proto::BankAppointments& appointments,
+                           const std::string& currency) {
+  std::vector<std::string> served;
+  for (const std::string& key : row.listed(kKeysPrefix, "bank/")) {
+    const std::size_t begin = key.find('/') + 1;
+    std::string exchange = key.substr(begin, key.rfind('/') - begin);
+    if (key.ends_with("/" + currency) &&
+        settlement_bank_of(row, appointments, {exchange, currency}) == row.request.caller)
+      served.push_back(std::move(exchange));
+  }
+  return row.member("exchange", served.size() == 1 ? served.front() : "", proto::ORG_KIND_EXCHANGE);
+}
+
+// The member is empty unless the row has its code.
+proto::FundsIn deposit_in(Row& row, const proto::BankAppointments& appointments, bool has_code) {
   proto::FundsIn body;
   row.fill("deposit", body, true);
-  body.set_oid(row.member("member", ""));
-  body.set_exchange(row.exchange_of(body.oid()));
+  if (has_code) body.set_oid(row.member("member", ""));
+  body.set_exchange(has_code ? row.exchange_of(body.oid())
+                             : account_holder(row, appointments, body.currency()));
   row.require("amount");
   const auto amount = row.amount("amount", body.currency());
   if (amount == 0) row.report({"amount", "amount", row.text("amount"), body.currency(), "", "zero_amount"});
@@ -130,7 +159,7 @@ void check_new_reference(Row& row, const proto::FundsIn& wanted, const TransferK
     if (!taken) return false;
     // Under rules 1, there is no deposit to compare, so the user decides.
     if (!taken->subject().starts_with("deposit/")) return !row.request.has_exact_numbers;
-    return is_same_deposit(row.read<proto::DepositState>(taken->subject()), wanted);
+    return is_same_deposit(row, row.read<proto::DepositState>(taken->subject()), wanted);
   });
 }
 
@@ -138,18 +167,22 @@ void check_new_reference(Row& row, const proto::FundsIn& wanted, const TransferK
 
 void plan_deposit(Row& row) {
   row.plan.label = row.text("reference");
-  const proto::FundsIn body = deposit_in(row);
+  const auto appointments =
+      row.read<proto::BankAppointments>(ledger::config_key("banks")).value_or(proto::BankAppointments());
+  if (plan_payout(row)) return;
+  const bool has_code = !row.raw_text("member").empty();
+  proto::FundsIn body = deposit_in(row, appointments, has_code);
+  const Payer payer = has_code ? Payer{body.oid()} : find_payer(row, body.exchange());
+  body.set_oid(payer.oid);
+  row.plan.exchange = body.exchange();
   // A reversal is not imported, so its cells need not be valid.
   const bool is_reversal = row.has_column(kReversalCell);
   if (is_reversal) row.plan.problems.clear();
   if ((!is_reversal && !row.require("reference")) || body.exchange().empty() || body.currency().empty())
     return;
   const ledger::Venue venue{body.exchange(), body.currency()};
-  const auto appointments =
-      row.read<proto::BankAppointments>(ledger::config_key("banks")).value_or(proto::BankAppointments());
-  const auto newest = row.read<proto::BankState>(ledger::bank_key(venue));
   const std::string& bank = row.request.caller;
-  if (!newest || ledger::bank_at(appointments, venue, newest->bank(), row.now_s()) != bank)
+  if (settlement_bank_of(row, appointments, venue) != bank)
     return row.report("exchange", "not_bank", venue.exchange, venue.currency);
 
   const TransferKey key_of = [&](const std::string& reference) {
@@ -161,6 +194,7 @@ void plan_deposit(Row& row) {
   row.plan.keys.push_back({"reference", key});
   if (taken) return compare_deposit(row, body, taken->subject());
   check_new_reference(row, body, key_of);
+  if (payer.doubt) return row.report(*payer.doubt);
   if (row.plan.problems.empty()) check_no_likely_duplicate(row, body);
   row.send("deposit", bank, kFundsInRecord, body).usages = {"finance"};
 }

@@ -7,6 +7,7 @@
 #include "ledger/values/calendar.h"
 #include "node/imports/cell_text.h"
 #include "node/imports/lost_digits.h"
+#include "node/imports/payout_rows.h"
 #include "node/imports/row.h"
 #include "node/runtime/text_form.h"
 
@@ -46,6 +47,7 @@ std::string_view RowPlan::status() const {
 void survey_rows(PlanRequest& request, const boost::json::array& rows) {
   request.has_rounded_column = shows_rounding(request, rows);
   for (const boost::json::value& row : rows) {
+    survey_payout(request, row.at("cells").as_object());
     const auto* cell = row.at("cells").as_object().if_contains("reference");
     for (const std::string& text :
          cell != nullptr ? cell_texts(*cell, request.language).texts : std::vector<std::string>())

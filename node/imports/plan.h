@@ -24,11 +24,26 @@ inline constexpr std::string_view kTitledPrefix = "titled/";
 // Followed by a deposit's key, or by an amount, a slash and an account's key. The fact is a JSON list of that deposit, or
 // of the account's recent ones with that amount, each with its `subject`, `value_date_s` and `reference` digest in hex.
 inline constexpr std::string_view kDepositsPrefix = "deposits/";
+// Followed by an organisation's name in one_form(). The facts are the codes of up to 3 organisations, separated by spaces:
+// those that have or had this name, and those with a similar one.
+inline constexpr std::string_view kNamedPrefix = "named/", kSimilarPrefix = "similar/";
+// Followed by the start of the keys of settlement banks or payouts. The fact is those keys, separated by spaces.
+inline constexpr std::string_view kKeysPrefix = "keys/";
+// Each is followed by a payout's key. The fact is the digest of the bank reference that was recorded with this result.
+inline constexpr std::string_view kPaidPrefix = "paid/", kReturnedPrefix = "returned/";
 // In seconds.
 inline constexpr std::string_view kGenesisTimeFact = "genesis-time";
 
 // The cell that marks a row of deposits as the reversal of one.
 inline constexpr const char* kReversalCell = "reversal";
+// The texts of a statement's row that may quote a payout.
+inline constexpr const char* kPayoutCell = "payout";
+// Such a row is a "debit", a credit that is labelled as a "return", or "unclear". An ordinary credit lacks this cell.
+inline constexpr const char* kFlowCell = "flow";
+// Follows the bank reference of a payout's return, if the bank has repeated that of the debit. The ledger accepts a
+// reference only once.
+inline constexpr const char* kReturnSuffix = "/RETURN";
+
 [[nodiscard]] std::string titled_key(std::string_view kind, std::string_view owner, std::string_view title);
 // The same for its assets with a content digest.
 [[nodiscard]] std::string same_content_key(std::string_view owner, std::string_view digest);
@@ -45,6 +60,8 @@ struct PlanRequest {
   // survey_rows() sets these.
   bool has_rounded_column = false;
   std::set<std::string> references = {};  // their digests in hex
+  std::multimap<std::string, const boost::json::object*> debits =
+      {};  // their cells, by a quoted payout's reference
   // By titled key. Finding one can take 1,000 reads, and every row can have the same title.
   mutable std::map<std::string, std::string> registration_nonces = {};
   // Bounds the search for the originals of rounded identifiers.
@@ -101,6 +118,7 @@ struct RowPlan {
   std::string label;
   std::vector<RowKey> keys;
   std::string subject;              // if the object exists
+  std::string exchange;             // whose bank account a statement's row concerns
   std::optional<RowAmount> amount;  // the deposit or price in the row
   std::vector<Problem> problems, fixed;
   std::string waiting;  // why an unfinished row has no step
@@ -113,7 +131,7 @@ struct RowPlan {
 [[nodiscard]] RowPlan plan_row(const PlanRequest& request, const Facts& facts,
                                const boost::json::object& cells);
 
-// Notes in the request what its rows show together. Call it before plan_row().
+// Notes in the request what its rows show together. Call it before plan_row(), and keep the rows until then.
 void survey_rows(PlanRequest& request, const boost::json::array& rows);
 
 }  // namespace circula::node::imports

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/erase.hpp>
 #include <locale>
+#include <ranges>
 
 #include "crypto/hash.h"
 #include "ledger/format/genesis.pb.h"
@@ -61,6 +62,15 @@ const boost::json::value* Row::value(std::string_view column) const {
 std::string Row::text(std::string_view column, const std::string& otherwise) const {
   const auto* found = value(column);
   return found == nullptr ? otherwise : std::string(found->as_string());
+}
+
+std::string Row::raw_text(std::string_view column) const { return clean_text(first_text(cells_, column)); }
+
+std::vector<std::string> Row::listed(std::string_view prefix, const std::string& rest) const {
+  const std::string fact = facts(std::string(prefix) + rest).value_or("");
+  std::vector<std::string> items;
+  for (const auto item : std::views::split(fact, ' ')) items.emplace_back(item.begin(), item.end());
+  return items;
 }
 
 bool Row::has_problem(std::string_view column) const {

@@ -43,6 +43,10 @@ class Row {
   [[nodiscard]] const boost::json::value* value(std::string_view column) const;
   [[nodiscard]] bool has_column(std::string_view column) const { return cells_.contains(column); }
   [[nodiscard]] std::string text(std::string_view column, const std::string& otherwise = {}) const;
+  // The unchecked text of any cell, such as an organisation's name.
+  [[nodiscard]] std::string raw_text(std::string_view column) const;
+  // The items of a fact that is a list.
+  [[nodiscard]] std::vector<std::string> listed(std::string_view prefix, const std::string& rest) const;
   // Reports an empty cell.
   bool require(const std::string& column);
   // In minor units.

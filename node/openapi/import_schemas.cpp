@@ -21,6 +21,7 @@ Schemas import_schemas() {
        object({has("row", number()), has("label", text()), has("keys", list_of(text())),
                may_have("key_columns", list_of(text())),
                has("status", word_of({"done", "ready", "waiting", "problem"})), may_have("subject", text()),
+               may_have("exchange", text()),
                may_have("amount", object({has("currency", text()), has("amount_minor", decimal())})),
                may_have("waiting", text()), has("problems", list_of(named("ImportProblem"))),
                has("fixed", list_of(named("ImportProblem"))), may_have("step", named("ImportStep"))})},

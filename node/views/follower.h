@@ -11,6 +11,7 @@
 //   'h' || ...  former holdings (disposals_view.h)
 //   'm' || ...  the market in monthly figures (market_rows.h)
 //   'n' || ...  names that people look for (node/api/followed_names.h)
+//   'o' || ...  organisations by their present and former names (organisation_names_view.h)
 //   'p' || ...  each exchange's sales and refunds (sale_postings.h)
 //   'r' || ...  what names an organisation or an object (related_lists.h)
 //   's' || ...  coverage of standards and Chief Data Officers (coverage_rows.h)

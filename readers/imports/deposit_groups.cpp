@@ -106,6 +106,16 @@ bool DepositGroups::excludes(const tables::Row& row) const {
   });
 }
 
+bool DepositGroups::confirms(const tables::Row& row) const {
+  return std::ranges::all_of(columns_, [&](const UnreadColumn& column) {
+    const std::string value = value_in(column, row), form = tables::normalized(value);
+    return !column.is_status || answer(column, value)
+                                    .value_or(tables::matches("placeholder", form) ||
+                                              options_.meaning("statuses", value) == "booked" ||
+                                              (!column.is_read && tables::matches("harmless_status", form)));
+  });
+}
+
 // Of the rows that were skipped for this reason, in the order of their first rows.
 std::vector<DepositGroups::Group> DepositGroups::groups(const UnreadColumn& column,
                                                         const std::vector<Transfer>& transfers,

@@ -17,6 +17,8 @@ class DepositGroups {
                 const std::vector<BankLayout>& saved);
 
   [[nodiscard]] bool excludes(const tables::Row& row) const;
+  // Whether each of the row's statuses is empty, or known to mean success. review() asks only about deposits.
+  [[nodiscard]] bool confirms(const tables::Row& row) const;
 
   // Notes the subtotals in `sheet.reading`. `faulty` are the rows that have a problem. If nobody can be asked, throws
   // Refusal instead of returning a question.

@@ -19,12 +19,19 @@ class DepositSelector {
     for (const auto& [role, column] : layout.columns) used_.insert(column.index);
   }
 
-  std::map<std::size_t, tables::Refusal> select(const std::vector<Transfer>& transfers) {
+  std::map<std::size_t, tables::Refusal> select(std::vector<Transfer>& transfers) {
     are_all_credits_ = accept_shared_direction(transfers);
+    has_positive_debits_ = std::ranges::any_of(transfers, [this](const Transfer& one) {
+      return one.debit > 0 || (one.amount > 0 && layout_.direction(*one.row, options_) == "debit");
+    });
     std::vector<const Transfer*> deposits;
-    for (const Transfer& one : transfers) {
+    for (Transfer& one : transfers) {
       try {
-        const std::string reason = reason_to_skip(one);
+        for (const tables::Cell& cell : one.row->cells) {
+          if (tables::matches("payout_mention", tables::normalized(cell.text))) one.payout += cell.text + ";";
+        }
+        if (!one.payout.empty()) one.flow = payout_flow(one);
+        const std::string reason = one.flow.empty() ? reason_to_skip(one) : "payout";
         if (reason.empty()) {
           check_other_cells(one);
           deposits.push_back(&one);
@@ -44,8 +51,13 @@ class DepositSelector {
   using ReversalKey = std::tuple<std::int64_t, std::string_view, std::string>;
 
   [[nodiscard]] ReversalKey key(const Transfer& one, std::string_view role) const {
-    return {std::abs(one.amount != 0 ? one.amount : one.debit), role,
-            tables::word_key(layout_.cell(*one.row, role).text)};
+    return {std::abs(one.amount != 0 ? one.amount : one.debit), role, tables::word_key(text(one, role))};
+  }
+
+  // The payer's name stands in for a missing code.
+  [[nodiscard]] const std::string& text(const Transfer& one, std::string_view role) const {
+    const std::string& own = layout_.cell(*one.row, role).text;
+    return own.empty() && role == "member" ? layout_.cell(*one.row, "member_name").text : own;
   }
 
   // In a list of deposits, an unknown direction that every row has is no evidence against any of them.
@@ -55,7 +67,7 @@ class DepositSelector {
     if (terms.size() != 1) return false;
     const std::string& term = *terms.begin();
     if (tables::matches("placeholder", tables::normalized(term)) ||
-        !options_.meaning("directions", term).empty() || options_.ignores(term) ||
+        !layout_.direction(*transfers.front().row, options_).empty() || options_.ignores(term) ||
         tables::matches("outgoing_type", tables::normalized(term)))
       return false;
     sheet_.reading.add({"unknown_terms", tables::excerpt(term), layout_.columns.at("direction").heading});
@@ -64,11 +76,10 @@ class DepositSelector {
 
   // A reversal leaves the original row looking like any other credit.
   void add_reversal(const Transfer& one, std::string_view role) {
-    if (!layout_.cell(*one.row, role).text.empty() || role.empty())
-      reversals_.emplace(key(one, role), one.row->number);
+    if (!text(one, role).empty() || role.empty()) reversals_.emplace(key(one, role), one.row->number);
   }
   void add_evident_reversal(const Transfer& one) {
-    add_reversal(one, layout_.cell(*one.row, "member").text.empty() ? "" : "member");
+    add_reversal(one, text(one, "member").empty() ? "" : "member");
   }
 
   void check_not_reversed(const Transfer& one) {
@@ -89,6 +100,31 @@ class DepositSelector {
     const std::string form = tables::normalized(cell.text);
     return (tables::matches("reversal", form) || tables::matches("returned", form)) &&
            !is_confirmed(cell.text);
+  }
+
+  // Of a row that may quote a payout. Empty for an ordinary credit, and for a row that is left out in any case.
+  [[nodiscard]] std::string payout_flow(const Transfer& one) const {
+    const tables::Row& row = *one.row;
+    if (layout_.is_ignored(row, options_) || (one.amount == 0) == (one.debit == 0)) return {};
+    const std::string& status = layout_.cell(row, "status").text;
+    if (names_reversal({status}) || layout_.is_flagged_reversal(row)) return "unclear";
+    if (!is_unknown_status(status, options_) && !layout_.is_booked(row, options_)) return {};
+    const bool is_debit = one.debit != 0 || (!are_all_credits_ && layout_.is_debit(row, options_)) ||
+                          (one.amount < 0 && !layout_.has("direction") && !layout_.has("debit"));
+    const bool is_return =
+        std::ranges::any_of(row.cells, [this](const auto& cell) { return names_reversal(cell); });
+    if (!is_debit && !is_return && one.amount > 0) return {};
+    // A return's remark often explains why the payment failed.
+    const auto has_failed = [&](const tables::Cell& cell) {
+      return options_.meaning("statuses", cell.text) == "unbooked" ||
+             (is_debit && tables::matches("failure", tables::normalized(cell.text)) &&
+              !is_confirmed(cell.text));
+    };
+    const bool is_negated = one.amount + one.debit < 0 && (!is_debit || has_positive_debits_);
+    if (is_negated || (is_debit && is_return) || std::ranges::any_of(row.cells, has_failed) ||
+        !groups_.confirms(row))
+      return "unclear";
+    return is_debit ? "debit" : "return";
   }
 
   std::string reason_to_skip(const Transfer& one) {
@@ -152,7 +188,7 @@ class DepositSelector {
   const tables::Options& options_;
   const DepositGroups& groups_;
   std::set<std::size_t> used_;
-  bool are_all_credits_ = false;
+  bool are_all_credits_ = false, has_positive_debits_ = false;
   std::map<ReversalKey, std::size_t> reversals_;  // their row numbers
   std::map<std::size_t, tables::Refusal> doubts_;
 };
@@ -192,7 +228,7 @@ void skip_non_transfers(tables::Sheet& sheet, const tables::Layout& layout) {
 }
 
 std::map<std::size_t, tables::Refusal> select_deposits(tables::Sheet& sheet, const tables::Layout& layout,
-                                                       const std::vector<Transfer>& transfers,
+                                                       std::vector<Transfer>& transfers,
                                                        const tables::Options& options,
                                                        const DepositGroups& groups) {
   return DepositSelector(sheet, layout, options, groups).select(transfers);

@@ -15,6 +15,7 @@ struct Transfer {
   std::int64_t amount = 0;  // 0 if the cell is empty or invalid
   std::int64_t debit = 0;
   std::string currency;
+  std::string payout = {}, flow = {};  // the planner's kPayoutCell and kFlowCell, set by select_deposits()
 };
 
 class DepositGroups;
@@ -26,7 +27,7 @@ void skip_non_transfers(tables::Sheet& sheet, const tables::Layout& layout);
 // that is read, including "reference" and "member".
 [[nodiscard]] std::map<std::size_t, tables::Refusal> select_deposits(tables::Sheet& sheet,
                                                                      const tables::Layout& layout,
-                                                                     const std::vector<Transfer>& transfers,
+                                                                     std::vector<Transfer>& transfers,
                                                                      const tables::Options& options,
                                                                      const DepositGroups& groups);
 

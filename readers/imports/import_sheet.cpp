@@ -301,6 +301,7 @@ InputSheet input_sheet(const imports::Kind& kind, SourceTable& source, const Col
     if (const std::string amount = scalar_cell(cells["amount"]).text; amount.starts_with('-'))
       cells["amount"] = amount.substr(1);
   }
+  sheet.reading.skipped.erase("payout");  // only the checks of deposits leave them out
   std::erase_if(input.rows, [&](const InputRow& row) { return !sheet.reading.reason(row.number).empty(); });
   input.reading = std::move(sheet.reading);
   return input;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <ranges>
 
 #include "ledger/values/currency.h"
 #include "readers/imports/deposit_checks.h"
@@ -155,6 +156,19 @@ class FigureReader {
       check_totals(name, false);
     }
     check_unread(is_deposit);
+    if (groups_) add_payout_cells();
+  }
+
+  void add_payout_cells() {
+    for (const auto& [pair, one] : std::views::zip(rows_, transfers_)) {
+      InputRow& input = *pair.input;
+      if (!one.payout.empty()) input.cells[imports::kPayoutCell] = one.payout;
+      if (one.flow.empty()) continue;
+      input.cells[imports::kFlowCell] = one.flow;
+      input.cells["amount"] = ledger::format_amount(std::abs(one.amount + one.debit), one.currency);
+      std::erase_if(input.problems,
+                    [](const imports::Problem& found) { return found.problem == "other_column"; });
+    }
   }
 
   LayoutReview review_deposits(DepositGroups& groups) {
@@ -247,8 +261,7 @@ class FigureReader {
   std::optional<tables::Addend> addend_in(const tables::Row& row, const std::string& name) {
     try {
       const std::int64_t minor = minor_units(row, name, columns_.at(name).read(row));
-      const std::string& direction = layout_.cell(row, "direction").text;
-      return {{minor, minor < 0 || options_.table.meaning("directions", direction) == "debit"}};
+      return {{minor, minor < 0 || layout_.direction(row, options_.table) == "debit"}};
     } catch (const tables::Refusal&) {
       return std::nullopt;
     }

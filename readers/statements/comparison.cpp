@@ -7,6 +7,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "node/imports/plan.h"
 #include "readers/tables/vocabulary.h"
 
 namespace circula::cli::bank {
@@ -116,7 +117,11 @@ class Matcher {
     std::int64_t sum = 0;
     for (const std::string& reference : line.references) {
       const std::string key = reference_key(reference);
-      auto found = by_key_.find(crypto::to_hex(crypto::sha256(key).view()));
+      const auto with_digest = [&](const std::string& text) {
+        return by_key_.find(crypto::to_hex(crypto::sha256(text).view()));
+      };
+      auto found = line.amount_minor > 0 ? with_digest(key + node::imports::kReturnSuffix) : by_key_.end();
+      if (found == by_key_.end()) found = with_digest(key);
       if (found == by_key_.end()) found = by_key_.find(key);
       if (found == by_key_.end() || found->second->is_matched || !seen.insert(found->second).second) continue;
       named.push_back(found->second);

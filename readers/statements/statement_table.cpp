@@ -110,8 +110,7 @@ class TableReader {
             if (sheet_.reading.reason(row.number) == "total" && !tables::is_total_row(sheet_, row)) return {};
             try {
               const std::int64_t minor = required_amount(row, role);
-              const std::string& direction = layout_.cell(row, "direction").text;
-              return {{minor, minor < 0 || options_.meaning("directions", direction) == "debit"}};
+              return {{minor, minor < 0 || layout_.direction(row, options_) == "debit"}};
             } catch (const tables::Refusal&) {
               return {};
             }

@@ -167,11 +167,25 @@ bool Layout::is_booked(const Row& row, const Options& options) const {
   return status == "booked";
 }
 
+std::string Layout::direction(const Row& row, const Options& options) const {
+  const std::string& text = cell(row, "direction").text;
+  const std::string form = normalized(text);
+  const auto is_defined = [&](const auto& one) { return normalized(one.first) == form; };
+  if (has("direction") && std::ranges::none_of(options.meanings, is_defined)) {
+    for (const std::string& entry :
+         all_matches("direction_legend", split_heading(columns.at("direction").heading).note)) {
+      if (const auto parts = captures("direction_legend", entry); parts[1] == form)
+        return find_word("directions", parts[2]).meaning;
+    }
+  }
+  return options.meaning("directions", text);
+}
+
 bool Layout::is_debit(const Row& row, const Options& options) const {
   if (!has("direction")) return false;
-  const std::string direction = options.meaning("directions", cell(row, "direction").text);
-  if (direction.empty()) throw refusal("direction", row, "direction");
-  return direction == "debit";
+  const std::string meaning = direction(row, options);
+  if (meaning.empty()) throw refusal("direction", row, "direction");
+  return meaning == "debit";
 }
 
 bool Layout::is_flagged_reversal(const Row& row) const {

@@ -47,6 +47,8 @@ struct Layout {
   [[nodiscard]] bool is_ignored(const Row& row, const Options& options) const;
   // True without a status column.
   [[nodiscard]] bool is_booked(const Row& row, const Options& options) const;
+  // "credit", "debit", or empty if it is unknown. A heading can define its codes, as in "借贷标志(1收2付)".
+  [[nodiscard]] std::string direction(const Row& row, const Options& options) const;
   // False without a direction column.
   [[nodiscard]] bool is_debit(const Row& row, const Options& options) const;
   [[nodiscard]] bool is_flagged_reversal(const Row& row) const;

@@ -16,8 +16,6 @@
 namespace circula::cli::portal {
 namespace {
 
-constexpr std::size_t kBodyValuesMax = 200;  // an application with 8 keys has under 100
-
 std::set<std::string> set_of(const std::vector<std::string>& oids) { return {oids.begin(), oids.end()}; }
 
 Error bad_field(UserMessage detail, std::string_view field) {
@@ -101,11 +99,11 @@ Result<Readers> Call::readers(const std::string& subject, const std::string& wit
   return Readers{access, set_of(answer->parties()), set_of(answer->agents()), array_at(*answer, "documents")};
 }
 
-Result<boost::json::object> Call::body(std::initializer_list<std::string_view> members,
-                                       std::size_t bytes_max) const {
+Result<boost::json::object> Call::body(std::initializer_list<std::string_view> members, std::size_t bytes_max,
+                                       std::size_t values_max) const {
   if (request.body.size() > bytes_max)
     return error(Code::E_SIZE, UserMessage("the body of this request can have at most {} bytes", bytes_max));
-  const auto parsed = ledger::parse_json(crypto::as_text(request.body), {}, kBodyValuesMax);
+  const auto parsed = ledger::parse_json(crypto::as_text(request.body), {}, values_max);
   if (!parsed) return bad_field(parsed.error().detail, parsed.error().field);
   return object_with(&*parsed, members, "body");
 }

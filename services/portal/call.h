@@ -34,6 +34,8 @@ enum class Need : std::uint8_t {
   kWriter,  // that can write
 };
 
+inline constexpr std::size_t kBodyValuesMax = 200;  // an application with 8 keys has under 100
+
 struct Call {
   Site& site;
   const node::Request& request;
@@ -51,7 +53,8 @@ struct Call {
     return decode_subject<State>(answer);
   }
   [[nodiscard]] Result<boost::json::object> body(std::initializer_list<std::string_view> members,
-                                                 std::size_t bytes_max = 65'536) const;
+                                                 std::size_t bytes_max = 65'536,
+                                                 std::size_t values_max = kBodyValuesMax) const;
 };
 
 // The entry for the one key that /v1/readers was asked about.

@@ -89,7 +89,7 @@ int erase_organisation(Sql& sql, const std::string& oid) {
         "DELETE FROM listed_threads WHERE party = ?", "DELETE FROM invoice_details WHERE oid = ?",
         "DELETE FROM lost_records WHERE oid = ?", "DELETE FROM asked WHERE asker = ?",
         "DELETE FROM saved_sales WHERE oid = ?", "DELETE FROM visitor_enquiries WHERE recipient = ?",
-        "DELETE FROM statements WHERE oid = ?"})
+        "DELETE FROM statements WHERE oid = ?", "DELETE FROM bank_lines WHERE ?1 IN (bank, member)"})
     rows += sql.run(statement, oid);
   sql.run("DELETE FROM recipients WHERE party = ?", owner_of_removed_channels(oid));
   sql.run("INSERT OR IGNORE INTO erasing SELECT owner, digest, owner FROM uploads WHERE owner = ?", oid);

@@ -141,6 +141,14 @@ CREATE TABLE IF NOT EXISTS feed AS SELECT 'latest' AS position;
 CREATE TABLE IF NOT EXISTS statements (
   month TEXT, oid TEXT, exchange TEXT, currency TEXT, PRIMARY KEY (month, oid, exchange, currency)) STRICT, WITHOUT ROWID;
 
+-- A settlement bank's statement lines. `digest` is that of the reference, and `match` is how the member was found.
+CREATE TABLE IF NOT EXISTS bank_lines (
+  bank TEXT, digest TEXT, currency TEXT, amount TEXT, date TEXT, reference TEXT NOT NULL, payer TEXT NOT NULL,
+  member TEXT NOT NULL, match TEXT NOT NULL, status TEXT NOT NULL, saved_ms INTEGER NOT NULL,
+  PRIMARY KEY (bank, digest, currency, amount, date)) STRICT;
+CREATE INDEX IF NOT EXISTS bank_lines_by_status ON bank_lines (bank, status, saved_ms);
+CREATE INDEX IF NOT EXISTS bank_lines_by_payer ON bank_lines (bank, payer) WHERE match IN ('chosen', 'once');
+
 -- The receipts that members have handed in. `answer` is empty until the operator has settled the matter.
 CREATE TABLE IF NOT EXISTS lost_records (
   record TEXT, oid TEXT, type INTEGER NOT NULL, signed_ms INTEGER NOT NULL, created_ms INTEGER NOT NULL,

@@ -15,6 +15,7 @@
 #include "services/portal/account_routes.h"
 #include "services/portal/applications.h"
 #include "services/portal/backup.h"
+#include "services/portal/bank_lines.h"
 #include "services/portal/documents.h"
 #include "services/portal/identity.h"
 #include "services/portal/invoice_details.h"
@@ -88,7 +89,7 @@ class Server {
     node::HttpOptions options = portal_http_options(site_, bodies_);
     std::vector groups{&document_routes,        &thread_routes,      &application_routes, &preference_routes,
                        &invoice_routes,         &lost_record_routes, &own_task_routes,    &saved_sale_routes,
-                       &visitor_enquiry_routes, &payment_run_routes};
+                       &visitor_enquiry_routes, &payment_run_routes, &bank_line_routes};
     if (site_.config.has_site) {
       groups.push_back(&account_routes);
       CIRCULA_TRY(add_web_pages(options, site_.config, policy_path));

@@ -79,6 +79,9 @@ GET /v1/invoice-details         unknown contract        P  P  P  P  P  P  P  P  
 POST /v1/invoice-details                                +  R  +  +  +  +  +  +  R  S  S  S  S
 GET /v1/payment-runs                                    +  +  P  P  P  P  P  P  P  S  S  S  S
 POST /v1/payment-runs                                   P  R  P  P  P  P  P  P  R  S  S  S  S
+GET /v1/bank-lines                                      R  R  R  R  R  R  R  R  R  S  S  S  S
+POST /v1/bank-lines                                     R  R  R  R  R  R  R  R  R  S  S  S  S
+POST /v1/bank-lines/search                              R  R  R  R  R  R  R  R  R  S  S  S  S
 POST /v1/lost-records                                   Q  R  Q  Q  Q  Q  Q  Q  R  S  S  S  S
 GET /v1/lost-records                                    +  +  +  -  -  -  -  -  -  S  S  S  S
 GET /v1/lost-records/{record}                           +  +  +  P  P  P  P  P  P  S  S  S  S
@@ -143,6 +146,26 @@ class Access(PortalTest):
                 found = {CALLERS[name]: self.cell(request, callers[name]) for name in CALLERS}
                 self.assertEqual(found, {who: REFUSALS.get(cell, cell) for who, cell in zip(found, cells, strict=True)})
         self.check_readers(callers)
+        self.portal.stop()
+
+    def test_only_its_own_finance_keys_share_a_banks_statement_lines(self) -> None:
+        self.portal.start()
+        seller, path = self.seller, "/v1/bank-lines"
+        first, second, other = (
+            self.portal.member(bank, seller.new_key(bank, "finance"))
+            for bank in ("bank", "bank", seller.new_institution("bank"))
+        )
+        line = {"reference": "t 1", "currency": "CNY", "amount": "5.00", "date": "2026-05-29", "payer": "Zhang San"}
+        line |= {"member": "", "match": "none", "status": "returned"}
+        self.assertEqual(first.post(path, {"lines": [line]}).outcome, "204")
+        question = {"digests": [digest_of(b"T1")]}
+        for caller, lines in (second, [line]), (other, []):
+            self.assertEqual(caller.get(path).json["lines"], lines)
+            self.assertEqual(caller.post(f"{path}/search", question).json["lines"], lines)
+        self.assertEqual(self.portal.member("bank").get(path).outcome, "E_ROLE")
+        assigned = line | {"member": seller.oid("buyer"), "match": "chosen", "status": "open"}
+        self.assertEqual(second.post(path, {"lines": [assigned]}).outcome, "E_STATE")
+        self.assertEqual(second.post(path, {"lines": [line] * 201}).outcome, "E_REQUEST")
         self.portal.stop()
 
     def cell(self, request: Request, caller: Caller) -> str:
@@ -237,6 +260,9 @@ class Access(PortalTest):
             "POST /v1/invoice-details": post("/v1/invoice-details", details | {"bank": "City Bank"}, "City Bank"),
             "GET /v1/payment-runs": get(f"/v1/payment-runs?payouts={payout}", "in_run"),
             "POST /v1/payment-runs": post("/v1/payment-runs", {"payouts": [payout]}, "run_ms"),
+            "GET /v1/bank-lines": get("/v1/bank-lines", "Zhang San"),
+            "POST /v1/bank-lines": post("/v1/bank-lines", {"lines": []}, "Zhang San"),
+            "POST /v1/bank-lines/search": post("/v1/bank-lines/search", {"payers": ["Zhang San"]}, "Zhang San"),
             "POST /v1/lost-records": post("/v1/lost-records", b"no receipt", lost),
             "GET /v1/lost-records": get("/v1/lost-records", lost),
             "GET /v1/lost-records/{record}": get(f"/v1/lost-records/{lost}", "Receipt"),

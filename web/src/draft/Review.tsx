@@ -7,6 +7,7 @@ import { Button } from "../components/Button.tsx";
 import { Facts } from "../components/Facts.tsx";
 import { Option } from "../components/Form.tsx";
 import { Columns, Disclosure, Section } from "../components/Layout.tsx";
+import { lazy } from "../components/lazy.tsx";
 import { UserText } from "../components/UserText.tsx";
 import { canSignHere, isSite } from "../connection.ts";
 import type { ChosenDocument } from "../documents/transfer.ts";
@@ -23,6 +24,7 @@ import { Consequences, deadlineMs, hasUnusualValue } from "./Consequences.tsx";
 import { followsRejection } from "./created.ts";
 import { UnlessHazardous } from "./Hazards.tsx";
 import { LosingAccess } from "./LosingAccess.tsx";
+import { isBankRecord } from "./money_requests.ts";
 import type { FormNotes } from "./new_record.ts";
 import { useOwnKeys, useSigningKeys } from "./own_keys.ts";
 import { PaymentSummary } from "./PaymentSummary.tsx";
@@ -43,6 +45,8 @@ import { SampleSplit } from "./SampleSplit.tsx";
 import { StillFrozen } from "./StillFrozen.tsx";
 import { SubscriptionNote } from "./SubscriptionNote.tsx";
 import { words } from "./words.ts";
+
+const TransferTable = lazy(() => import("./transfers/TransferTable.tsx"));
 
 interface Props extends FormNotes {
   readonly of: Reviewed;
@@ -207,6 +211,28 @@ export function Review(props: Props) {
           {signers}
         </Disclosure>
       </Section>
+    );
+  }
+  const isOwnTransfer = (record: LedgerRecord) =>
+    isBankRecord(record) &&
+    record.fields.version === 1 &&
+    draft.oids.get(toHex(record.fields.author)) === of.context.oid;
+  // A signer who has not filled in the form needs the statement's lines.
+  if (!props.entered && records.length > 0 && records.every(isOwnTransfer)) {
+    const isPlain = records.length > 1 && forecast.every(isAccepted) && !hasUnusualValue(forecast);
+    return (
+      <>
+        {warnings}
+        <TransferTable caption={reviewWords().review(records.length)} records={records} state={state} />
+        <Columns side={signers}>
+          <Section>
+            <Disclosure title={say.payment.records} open={!isPlain}>
+              <Records records={records} state={state} noteAt={noteAt} />
+            </Disclosure>
+            {confirmation}
+          </Section>
+        </Columns>
+      </>
     );
   }
   if (props.table) return <>{[warnings, props.table, records.length > 0 && confirmation]}</>;

@@ -29,12 +29,27 @@ export const keysOf = ({ fields }: LedgerRecord) => [fields.author, ...fields.si
 const batchKey = ({ requester, record }: Item) =>
   [requester, record.name, record.fields.version, record.fields.created_at_ms, keysOf(record)].join();
 
-/** The request, and those that were drafted with it. They do not depend on each other. */
+/**
+ * The request, and those that were drafted with it. A payout's return follows its debit, because a returned payout can no
+ * longer be recorded as paid.
+ */
 export function batchOf<One extends Item>(one: One, pending: readonly One[]): One[] {
   const others = pending.filter(
     (other) => other.id !== one.id && isBankRecord(other.record) && batchKey(other) === batchKey(one),
   );
-  return [one, ...others].slice(0, maxBatch);
+  const batch = [one, ...others];
+  const returned = (item: One) => bodyOf(item, "Payout")?.returned?.payout;
+  const payouts = new Set(batch.flatMap((item) => returned(item) ?? []));
+  const debits = pending.filter(
+    (item) =>
+      item.requester === one.requester &&
+      payouts.has(bodyOf(item, "Payout")?.paid?.payout ?? "") &&
+      !batch.some(({ id }) => id === item.id),
+  );
+  return [...batch.filter((item) => !returned(item)), ...debits, ...batch.filter(returned)].slice(
+    0,
+    maxBatch,
+  );
 }
 
 /** A colleague has drafted it again, but had no key that could decline it. */

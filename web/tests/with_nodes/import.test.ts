@@ -369,7 +369,7 @@ describe.skipIf(!program || !chromiumPath)("import (needs CIRCULA_BIN)", { timeo
     await press("Check again");
     await sees("1,020.50");
     await sees("None of the required keys is unlocked");
-    await page.locator(".record-summary").nth(1).waitFor();
+    await page.getByText("By member code").nth(1).waitFor();
     await submitKeys(page, [pathOf("homes/bank/keys/finance.pem")]);
     await sign("Record deposits");
     await shows("Up to date", "2");

@@ -319,10 +319,10 @@ describeChain(
         .poll(() => exchange.locator("main tbody tr").allInnerTexts(), { timeout: waitMs })
         .toEqual([expect.stringContaining("49.50")]);
       await openPage(bank, "#/deposits");
-      const correction = await bank.locator("a[href*='correct.deposit=']").first().getAttribute("href");
+      const correction = await bank.locator("a[href^='#/deposits/correct/']").first().getAttribute("href");
       const [tasks] = await Promise.all([
         exchange.waitForResponse(/\/v1\/tasks\?of=deposit/),
-        openPage(exchange, `#/object/deposit/${correction?.split("=")[1]}`),
+        openPage(exchange, `#/object/deposit/${correction?.split(/[/?]/)[3]}`),
       ]);
       expect(tasks.status()).toBe(200);
       await completeTask(buyer, "hold");

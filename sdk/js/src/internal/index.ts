@@ -49,6 +49,7 @@ export {
   firstPostingDay,
   type LedgerAccount,
   type Posting,
+  returnSuffix,
 } from "../reconciliation/comparison.ts";
 export { isProfile, type Profile } from "../reconciliation/read_options.ts";
 export { sumOf } from "../reconciliation/statement.ts";

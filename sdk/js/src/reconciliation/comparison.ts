@@ -7,6 +7,9 @@ import { LedgerError } from "../values/problem.ts";
 import { referenceDigest } from "../values/reference.ts";
 import { type Balances, type Line, type Statement, sumOf } from "./statement.ts";
 
+/** Follows the bank reference of a payout's return, if the bank has repeated that of the debit. */
+export const returnSuffix = "/RETURN";
+
 export interface Posting {
   /** Of the deposit, payout or record; corrections have the id of their deposit. */
   readonly id: string;
@@ -125,7 +128,11 @@ export class Comparison {
 
   #assignByReference(line: Line): void {
     const found = line.references.flatMap(
-      (text) => this.#byKey.get(digestOf(text)) ?? this.#byKey.get(normalized(text)) ?? [],
+      (text) =>
+        (line.amountMinor > 0n ? this.#byKey.get(digestOf(text + returnSuffix)) : undefined) ??
+        this.#byKey.get(digestOf(text)) ??
+        this.#byKey.get(normalized(text)) ??
+        [],
     );
     const named = [...new Set(found)].filter(({ isMatched }) => !isMatched);
     if (named.length > 1 && sumOf(named) === line.amountMinor) {

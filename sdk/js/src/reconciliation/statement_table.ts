@@ -108,7 +108,7 @@ class TableReader {
         if (sheet.reading.reasons.get(row.number) === "total" && !isTotalRow(sheet, row)) return undefined;
         const amount = orRefusal(() => this.#amount(row, role));
         if (typeof amount !== "bigint") return undefined;
-        const direction = meaningOf(this.#options, "directions", this.#layout.cell(row, "direction").text);
+        const direction = this.#layout.direction(row, this.#options);
         return { amount, isDebit: amount < 0n || direction === "debit" };
       });
       if (wrong.length > 0) sheet.reading.add("wrong_total", rowList(wrong), heading);

@@ -1,5 +1,5 @@
 // The roles of a table's columns: which contains the amount, its currency, its status and so on.
-import { ignores, meaningOf, type TableOptions } from "./options.ts";
+import { givenMeanings, ignores, meaningOf, type TableOptions } from "./options.ts";
 import { excerpt, type Location, type Problem, Refusal } from "./refusal.ts";
 import { headingAt, type Sheet } from "./sheet.ts";
 import { type Cell, cellAt, emptyCell, type Row } from "./table.ts";
@@ -201,10 +201,22 @@ export class Layout {
     return status === "booked";
   }
 
+  /** "credit", "debit", or empty if it is unknown. A heading can define its codes, as in "借贷标志(1收2付)". */
+  direction(row: Row, options: TableOptions): string {
+    const { text } = this.cell(row, "direction");
+    const { note } = splitHeading(this.columns.get("direction")?.heading ?? "");
+    const defined = allMatches("direction_legend", note)
+      .map((entry) => captures("direction_legend", entry))
+      .find(([, code]) => code === normalized(text))?.[2];
+    return defined && givenMeanings(options, text).length === 0
+      ? findWord("directions", defined).meaning
+      : meaningOf(options, "directions", text);
+  }
+
   /** False without a direction column. */
   isDebit(row: Row, options: TableOptions): boolean {
     if (!this.has("direction")) return false;
-    const direction = meaningOf(options, "directions", this.cell(row, "direction").text);
+    const direction = this.direction(row, options);
     if (!direction) throw this.refusal("direction", row, "direction");
     return direction === "debit";
   }

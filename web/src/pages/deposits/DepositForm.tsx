@@ -1,4 +1,5 @@
 import type { Shape } from "circula";
+import { plainAmount } from "circula/internal";
 import { Plus } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
@@ -8,6 +9,7 @@ import { Button } from "../../components/Button.tsx";
 import { Form } from "../../components/Form.tsx";
 import { DraftToSign } from "../../draft/DraftToSign.tsx";
 import type { DraftProps, NewRecord } from "../../draft/new_record.ts";
+import { type BankLine, saveLines, withLines } from "../../draft/transfers/lines.ts";
 import type { Input } from "../../forms/model.ts";
 import { formSpec } from "../../forms/spec.ts";
 import { useBatch } from "../../forms/use_batch.tsx";
@@ -74,12 +76,23 @@ export default function DepositForm({
       </Button>
     );
     const total = batch.draft.records.reduce((sum, record) => sum + amountOf(record), 0n);
+    const { records, entered } = batch.draft;
+    // A record has only the digest of its reference, so a colleague needs the text.
+    const lines = records.map(({ fields }, at): BankLine => {
+      const { oid: member = "", amount_minor = 0, value_date_s } = fields as Shape<"FundsIn">;
+      const amount = plainAmount(BigInt(amount_minor), currency);
+      const [reference, date] = [entered[at]?.[0]?.[1] ?? "", isoDay(Number(value_date_s) * 1000)];
+      return { reference, currency, amount, date, payer: "", member, match: "once", status: "closed" };
+    });
+    const share = async () =>
+      void (isBank && (await withLines(exchange, (portal) => saveLines(portal, lines))));
     const Review = isBank ? DraftToSign : SendToBank;
     return (
       <Review
         key={entries.length}
         {...batch.draft}
         by={bank}
+        beforeSigning={share}
         total={money(total, currency)}
         onward={onward}
       />

@@ -16,13 +16,16 @@ import { RecentDeposits } from "./RecentDeposits.tsx";
 import { words } from "./words.ts";
 
 const DepositForm = lazy(() => import("./DepositForm.tsx"));
+const Correction = lazy(() => import("./Correction.tsx"));
+const UnmatchedBanner = lazy(() => import("./UnmatchedBanner.tsx"));
 
 const keyOf = ({ exchange, currency }: BankAccount) => `${exchange}-${currency}`;
 
-/** "#/deposits" lists recent deposits, and "#/deposits/new" records more. */
+/** "#/deposits" lists recent deposits, "#/deposits/new" records more, and "#/deposits/correct/ID" corrects one. */
 function Deposits({ who, path, query }: MemberPageProps) {
   const say = words();
   const isNew = path[0] === "new";
+  const corrected = path[0] === "correct" ? path[1] : undefined;
   const loaded = useLoaded(
     (signal) => Promise.all([loadBankAccounts(who.oid, signal), ledgerTime(signal)]),
     [who.oid],
@@ -35,6 +38,13 @@ function Deposits({ who, path, query }: MemberPageProps) {
   const selector = accounts.length > 1 && (
     <AccountFilter accounts={accounts} value={current.account} path={path} />
   );
+  if (corrected)
+    return (
+      <>
+        <PageHeader context={<a href={list}>{say.pages.deposits}</a>} title={say.correction} />
+        <Correction key={corrected} id={corrected} bank={who.oid} list={list} />
+      </>
+    );
   return (
     <>
       <PageHeader
@@ -42,11 +52,16 @@ function Deposits({ who, path, query }: MemberPageProps) {
         title={isNew ? say.record : say.pages.deposits}
         actions={
           account &&
-          !isNew && (
-            <Button kind="primary" href={to("deposits", "new", current)}>
+          !isNew && [
+            <Button kind={isBank ? undefined : "primary"} href={to("deposits", "new", current)}>
               {say.record}
-            </Button>
-          )
+            </Button>,
+            isBank && (
+              <Button kind="primary" href={to("import", "deposits", { exchange: account.exchange })}>
+                {say.importStatement}
+              </Button>
+            ),
+          ]
         }
       >
         {isNew && account && !isBank ? say.bankSigns : say.summary}
@@ -56,6 +71,7 @@ function Deposits({ who, path, query }: MemberPageProps) {
           account ? (
             <>
               {!isNew && selector}
+              {!isNew && isBank && <UnmatchedBanner exchange={account.exchange} />}
               {isNew ? (
                 <DepositForm
                   key={`${account.exchange} ${account.currency}`}

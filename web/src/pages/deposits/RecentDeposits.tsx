@@ -19,7 +19,10 @@ export function RecentDeposits({ account, canCorrect }: { account: BankAccount; 
     title: say.action,
     show: ({ id, state }) =>
       state && (
-        <Button kind="link" href={to("new", "deposit correct", { "correct.deposit": id })}>
+        <Button
+          kind="link"
+          href={to("deposits", "correct", id, { account: `${account.exchange}-${account.currency}` })}
+        >
           {say.correct}
         </Button>
       ),

@@ -11,7 +11,17 @@ export const words = inBothLanguages(
     truncated: (count: number) => `The table and its CSV file contain only the latest ${count} deposits.`,
     valueDate: "Value date",
     statuses: { credited: "Credited", fund: "Guarantee fund", reversed: "Reversed" },
+    importStatement: "Import statement",
+
     correct: "Make correction",
+    correction: "Correct a deposit",
+    reverse: "Reverse it: the money never arrived, or was returned",
+    amend: "Change its member or amount",
+    noMember: "Choose a member.",
+    noAmount: "Enter an amount above zero, such as 1200.50.",
+    reasonHint: "The exchange and its regulator can read it. Include no personal information.",
+    spent:
+      "If the member has spent part of the deposit, the bank covers that part, and the member owes it to the bank.",
 
     record: "Record deposits",
     bankSigns: "The deposit is credited once the settlement bank has signed it.",
@@ -36,7 +46,16 @@ export const words = inBothLanguages(
     truncated: (count) => `本表及其 CSV 文件仅包含最近 ${count} 笔入金。`,
     valueDate: "到账日期",
     statuses: { credited: "已入账", fund: "保障基金", reversed: "已冲正" },
+    importStatement: "导入对账单",
+
     correct: "更正",
+    correction: "更正入金",
+    reverse: "冲正：款项从未到账或已退还",
+    amend: "修改成员或金额",
+    noMember: "请选择成员。",
+    noAmount: "请输入大于零的金额，例如 1200.50。",
+    reasonHint: "数据交易机构及其监管机构可以查看。请勿填写个人信息。",
+    spent: "如果成员已使用部分入金，该部分由银行垫付，成员对银行负有相应欠款。",
 
     record: "记录入金",
     bankSigns: "入金经结算银行签署后入账。",

@@ -14,6 +14,7 @@ import { type Kind, kindLabel, kinds, sentDigest, templateText } from "./definit
 import { words } from "./words.ts";
 
 const Files = lazy(() => import("./Files.tsx"));
+const Unmatched = lazy(() => import("./Unmatched.tsx"));
 const SentRows = lazy(() => import("./SentRows.tsx"));
 
 const kindsByRole: Readonly<Record<string, readonly Kind[]>> = {
@@ -79,6 +80,8 @@ function Import({ who, path, query }: MemberPageProps) {
 }
 
 export default membersOnly((props) => {
+  const exchange = props.query.get("unmatched");
+  if (exchange) return <Unmatched key={exchange} exchange={exchange} who={props.who} />;
   const digest = sentDigest(props.query);
   return digest ? <SentRows key={digest} digest={digest} who={props.who} /> : <Import {...props} />;
 });

@@ -1,8 +1,6 @@
 // Checks the rows against the ledger, and takes them through the stages that the organisation can sign.
 
-import { toHex } from "circula";
 import type { Reading } from "circula/internal";
-import { fromBase64Url } from "circula/internal";
 import { Download } from "lucide-preact";
 import { useState } from "preact/hooks";
 import { useAddress } from "../../address.ts";
@@ -15,17 +13,20 @@ import { Option } from "../../components/Form.tsx";
 import { Section } from "../../components/Layout.tsx";
 import { UserText } from "../../components/UserText.tsx";
 import { downloadText } from "../../download.ts";
+import { words as transferWords } from "../../draft/transfers/words.ts";
 import { words as draftWords } from "../../draft/words.ts";
 import { type Language, language as pageLanguage } from "../../language.ts";
 import { draftStages, isOwn } from "./batches.ts";
 import { importWord, type Kind, sentDigest } from "./definition.ts";
 import { OwnerHandover } from "./OwnerHandover.tsx";
+import { Payers } from "./Payers.tsx";
 import { type PlannedRow, planRows } from "./plan.ts";
 import { ProblemTable, StatusTable } from "./RowTables.tsx";
 import { handoverText, type InputRow } from "./rows.ts";
 import { type Check, StageCycle } from "./StageCycle.tsx";
 import { endTask, ownerOf, requestedBodies, type Tracked, trackProducts } from "./sent_rows.ts";
-import { isOvertaken } from "./stages.ts";
+import { isOvertaken, plannedBody } from "./stages.ts";
+import { type Assignment, planStatement } from "./statement.ts";
 import type { StageRows } from "./Totals.tsx";
 import { words } from "./words.ts";
 
@@ -37,16 +38,17 @@ interface Props {
   /** Preferred in multilingual values. */
   readonly language: Language;
   readonly headingOf: (column: string) => string;
-  readonly onBack: () => void;
+  readonly onBack?: () => void;
+  /** Set if the rows are the portal's list of unmatched money. */
+  readonly onListChanged?: () => void;
 }
 
 const allFixes = ["shorten", "redact", "links"] as const;
 
-const bodyOf = ({ step }: PlannedRow) => toHex(fromBase64Url(step?.body ?? "") ?? new Uint8Array());
-
-export function Run({ kind, who, input, reading, language, headingOf, onBack }: Props) {
+export function Run({ kind, who, input, reading, language, headingOf, onBack, onListChanged }: Props) {
   const say = words();
   const [chosen, setChosen] = useState<Partial<Record<keyof typeof say.options, boolean>>>({});
+  const [assignments, setAssignments] = useState<ReadonlyMap<number, Assignment>>(new Map());
   const notes = reading.lines(pageLanguage());
   const fixes = allFixes.filter((fix) => chosen[fix]);
   const { query } = useAddress();
@@ -54,20 +56,21 @@ export function Run({ kind, who, input, reading, language, headingOf, onBack }: 
   const sent = input.every((row) => ownerOf(row) === who.oid) ? sentDigest(query) : undefined;
   const [tracked] = useState<Tracked>(() => new Map());
   const plan = async (job: Check) => {
-    const { rows, times } = await planRows(
-      { kind, language, fixes, ...(chosen.exact && { exact_numbers: true }) },
-      input,
-      job,
-    );
+    const options = { kind, language, fixes, ...(chosen.exact && { exact_numbers: true }) };
+    if (kind === "deposits") {
+      const statement = await planStatement(options, input, assignments, who, job);
+      return { ...statement, statement, isRequested: () => false };
+    }
+    const { rows, times } = await planRows(options, input, job);
     const requested = sent ? await requestedBodies(who.oid, job.signal) : undefined;
-    const isRequested = (row: PlannedRow) => requested?.has(bodyOf(row)) ?? false;
+    const isRequested = (row: PlannedRow) => requested?.has(plannedBody(row)) ?? false;
     const stages = await draftStages(
       rows.filter((row) => isOwn(row, who)).filter((row) => !isRequested(row)),
       { ...job, kind, times },
     );
     if (sent) await trackProducts(rows, sent, isRequested, tracked);
     if (sent && stages.length === 0 && rows.every(({ subject }) => subject)) await endTask(sent);
-    return { rows, stages, isRequested };
+    return { rows, stages, isRequested, statement: undefined };
   };
   const check = async (job: Check) => {
     const first = await plan(job);
@@ -86,15 +89,20 @@ export function Run({ kind, who, input, reading, language, headingOf, onBack }: 
     </Option>
   );
   return (
-    <StageCycle check={check} usesInbox={Boolean(sent)} settings={[...fixes, chosen.exact ?? false].join()}>
-      {({ rows, isRequested }, { review, again, handedOver }) => {
+    <StageCycle
+      check={check}
+      usesInbox={Boolean(sent) || kind === "deposits"}
+      settings={JSON.stringify([fixes, chosen.exact ?? false, [...assignments]])}
+    >
+      {({ rows, isRequested, statement }, { review, again, handedOver }) => {
         const statusOf = (row: PlannedRow) => {
           if (row.problems.length > 0) return "problem";
           if (!row.step) return row.status;
-          const isHandedOver = isRequested(row) || (handedOver.size > 0 && handedOver.has(bodyOf(row)));
+          const isHandedOver = isRequested(row) || (handedOver.size > 0 && handedOver.has(plannedBody(row)));
           return isOwn(row, who) && !isHandedOver ? "ready" : "waiting";
         };
         const statuses = rows.map(statusOf);
+        const requested = rows.filter(({ waiting }) => waiting === "requested").length;
         const valid = rows.filter(({ problems }) => problems.length === 0);
         const hasProblems = valid.length < rows.length;
         const offered = allFixes.filter(
@@ -127,6 +135,16 @@ export function Run({ kind, who, input, reading, language, headingOf, onBack }: 
                 />
               ))}
             </Figures>
+            {statement?.unavailable && (
+              <Banner tone="warning" title={transferWords().unavailable[statement.unavailable]}>
+                {transferWords().notShared}
+              </Banner>
+            )}
+            {requested > 0 && (
+              <Banner tone="pending" title={say.requested(count(requested))}>
+                {say.requestedHow}
+              </Banner>
+            )}
             {notes.length > 0 && (
               <Banner tone="info" title={say.howRead}>
                 <ul>
@@ -148,6 +166,15 @@ export function Run({ kind, who, input, reading, language, headingOf, onBack }: 
               </Section>
             )}
             <ProblemTable rows={rows} list="fixed" headingOf={headingOf} />
+            {statement && (
+              <Payers
+                of={statement.unmatched}
+                bank={who.oid}
+                onAssign={(row, assignment) => setAssignments(new Map(assignments).set(row, assignment))}
+                onSaved={onListChanged ?? again}
+                isList={Boolean(onListChanged)}
+              />
+            )}
             {(!hasProblems || chosen.skip) && review(rowsOf)}
             {kind === "products" && who.kinds.includes("exchange") && (
               <OwnerHandover rows={valid} exchange={who.oid} />
@@ -174,7 +201,7 @@ export function Run({ kind, who, input, reading, language, headingOf, onBack }: 
               isProducts={kind === "products"}
               actions={
                 <>
-                  <Button onClick={onBack}>{say.editColumns}</Button>
+                  {onBack && <Button onClick={onBack}>{say.editColumns}</Button>}
                   <Button onClick={again}>{draftWords().recheck}</Button>
                 </>
               }

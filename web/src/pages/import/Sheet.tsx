@@ -66,10 +66,13 @@ export function Sheet(props: Props) {
   const { kind, who, source, options, optionsForm } = props;
   const say = words();
   const layout = JSON.stringify([who.oid, kind, source.headings, [...(source.sheet?.hiddenColumns ?? [])]]);
-  const namesAsCodes = useAddress().query.has("from");
-  const [mapping, setMapping] = useState(
-    () => usedMappings.get(layout) ?? suggestedMapping(kind, sheetOf(source, options), namesAsCodes),
-  );
+  const { query } = useAddress();
+  const [mapping, setMapping] = useState<Mapping>(() => {
+    const { positions, defaults } =
+      usedMappings.get(layout) ?? suggestedMapping(kind, sheetOf(source, options), query.has("from"));
+    const exchange = query.get("exchange");
+    return { positions, defaults: { ...defaults, ...(exchange && kind === "deposits" && { exchange }) } };
+  });
   // The default must not follow the page's language, because titles identify assets and products.
   const [preferred, setPreferred] = useState<Language>("zh");
   const [files, setFiles] = useState<readonly File[]>([]);
@@ -262,12 +265,14 @@ function ColumnTable({
       <TextInput {...control} placeholder={usual} onText={set} />
     );
   };
+  const isByName = ({ name }: ImportColumn) => name === "member" && "member_name" in positions;
   const columns: Column<ImportColumn>[] = [
     {
       title: say.field,
       show: (column) => (
         <>
-          {column[language()]} {column.required && <span class="quiet">{say.required}</span>}
+          {column[language()]}{" "}
+          {column.required && !isByName(column) && <span class="quiet">{say.required}</span>}
         </>
       ),
     },

@@ -16,12 +16,13 @@ import { isAccepted } from "../../draft/prepare.ts";
 import { asAnswer } from "../../draft/problems.ts";
 import { Refusal } from "../../draft/Refusal.tsx";
 import type { SigningKey } from "../../draft/signing_keys.ts";
+import type { BankLine } from "../../draft/transfers/lines.ts";
 import { words as draftWords } from "../../draft/words.ts";
 import { useLoaded } from "../../loaded.ts";
 import type { Job } from "./plan.ts";
 import { StageReview } from "./StageReview.tsx";
 import { sendStage } from "./sending.ts";
-import { isOvertaken, type Stage } from "./stages.ts";
+import { isOvertaken, recordBody, type Stage } from "./stages.ts";
 import type { StageRows } from "./Totals.tsx";
 import { words } from "./words.ts";
 
@@ -47,17 +48,20 @@ interface Props<Checked> {
   ) => ComponentChildren;
 }
 
-const bodiesOf = ({ records }: Draft) => records.map(({ fields }) => toHex(fields.body));
+export interface Stages {
+  readonly stages: readonly Stage[];
+  /** The statement lines of their records. */
+  readonly lines?: readonly BankLine[];
+  /** Stores the lines of a stage for the second signer. */
+  readonly share?: (stage: Stage) => Promise<void>;
+}
 
-export function StageCycle<Checked extends { stages: readonly Stage[] }>({
-  check,
-  settings,
-  usesInbox,
-  children,
-}: Props<Checked>) {
+const bodiesOf = ({ records }: Draft) => records.map(recordBody);
+
+export function StageCycle<Checked extends Stages>({ check, settings, usesInbox, children }: Props<Checked>) {
   const say = words();
   const unlocked = useSigningKeys();
-  const confirmed = useRef<Stage>(undefined);
+  const confirmed = useRef<Stage & Pick<Stages, "share">>(undefined);
   const [round, setRound] = useState(0);
   const [progress, setProgress] = useState<Parameters<Job["progress"]> | "delayed">();
   const [sent, setSent] = useState(0);
@@ -66,7 +70,9 @@ export function StageCycle<Checked extends { stages: readonly Stage[] }>({
   const version = [round, settings, unlocked.length].join();
 
   const onOutcomes = ({ name }: Stage, outcomes: readonly Outcome[]) => {
-    setSent((before) => before + outcomes.filter(isAccepted).length);
+    setSent(
+      (before) => before + outcomes.filter((one) => isAccepted(one) && one.record.name !== "APPROVAL").length,
+    );
     setRefusal(
       (before) => before ?? outcomes.find((one) => !isAccepted(one) && !isOvertaken(name, one.code)),
     );
@@ -76,6 +82,7 @@ export function StageCycle<Checked extends { stages: readonly Stage[] }>({
     const stage = confirmed.current;
     confirmed.current = undefined;
     if (stage) {
+      await stage.share?.(stage);
       const drafts = await sendStage(stage, unlocked, {
         ...job,
         inbox: usesInbox ? await signingContext(signal) : undefined,
@@ -88,7 +95,7 @@ export function StageCycle<Checked extends { stages: readonly Stage[] }>({
     return { checked: await check({ ...job, context, unlocked }), context, version };
   };
   const { value, problem } = useLoaded((signal) => asAnswer(advance(signal)), [version]);
-  const again = (stage?: Stage) => {
+  const again = (stage?: typeof confirmed.current) => {
     confirmed.current = stage;
     setProgress(undefined);
     setRefusal(undefined);
@@ -111,7 +118,9 @@ export function StageCycle<Checked extends { stages: readonly Stage[] }>({
         stage={next}
         rows={rowsOf?.(next.name)}
         context={current.context}
-        onConfirm={() => again(next)}
+        lines={current.checked.lines}
+        asks={Boolean(usesInbox) && current.context.hasInbox}
+        onConfirm={() => again({ ...current.checked, ...next })}
       />
     );
   const awaited = unfinished.filter(

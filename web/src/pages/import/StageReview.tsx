@@ -12,6 +12,9 @@ import { useSigningKeys } from "../../draft/own_keys.ts";
 import { useProvenState } from "../../draft/prove_names.ts";
 import { Records } from "../../draft/review/Records.tsx";
 import { Signers } from "../../draft/review/Signers.tsx";
+import type { BankLine } from "../../draft/transfers/lines.ts";
+import TransferTable from "../../draft/transfers/TransferTable.tsx";
+import { transferKinds } from "../../draft/transfers/transfer.ts";
 import { words as draftWords } from "../../draft/words.ts";
 import { AppSteps } from "../../identity/app_steps/AppSteps.tsx";
 import { useKeyNames } from "../../identity/key_names.ts";
@@ -26,6 +29,10 @@ import { words } from "./words.ts";
 interface Props {
   readonly stage: Stage;
   readonly rows: StageRows | undefined;
+  /** Those of the signer's own statement. */
+  readonly lines: readonly BankLine[] | undefined;
+  /** The other signers get requests instead of files. */
+  readonly asks: boolean;
   readonly context: SigningContext;
   readonly onConfirm: () => void;
 }
@@ -33,17 +40,22 @@ interface Props {
 const pageSize = 5;
 
 /** One confirmation for all records of a stage. They are shown as decoded from the bytes to be signed. */
-export function StageReview({ stage: { name, drafts }, rows, context, onConfirm }: Props) {
+export function StageReview({ stage: { name, drafts }, rows, lines, asks, context, onConfirm }: Props) {
   const say = words();
   const { actions, cannotSign, unlock, unlockToSign } = draftWords();
   const unlocked = useSigningKeys().map(({ key }) => key);
-  const state = useProvenState(drafts.flatMap(({ records }) => records.slice(0, pageSize)));
+  const isStatement = transferKinds.some((kind) => kind === name);
+  const state = useProvenState(
+    drafts.flatMap(({ records }) => (isStatement ? records : records.slice(0, pageSize))),
+  );
   const records = drafts.flatMap((draft) => draft.records);
   const oids = new Map(drafts.flatMap((draft) => [...draft.oids]));
   const missing = drafts.flatMap(missingSigners);
   const awaited = missing.filter((key) => !unlocked.includes(key));
   const action =
-    awaited.length === 0 ? actions.signAndSubmit : awaited.length < missing.length && actions.sign;
+    awaited.length === 0
+      ? actions.signAndSubmit
+      : awaited.length < missing.length && (asks ? actions.request : actions.sign);
   const canUnlock = canSignHere && awaited.some((key) => oids.get(key) === context.oid);
   const totals = useLoaded((signal) => signedAmounts(records, signal), []);
   const names = useKeyNames(context.oid);
@@ -62,22 +74,26 @@ export function StageReview({ stage: { name, drafts }, rows, context, onConfirm 
   );
   return (
     <Columns side={signers}>
-      <Table
-        caption={importWord("stages", name)}
-        file={`import-${name}`}
-        rows={records}
-        rowKey={({ id }) => toHex(id)}
-        pageSize={pageSize}
-        columns={[
-          {
-            title: say.record,
-            show: (record) => <OneRecord record={record} />,
-            csv: (record) => recordSentence(record, { language: language() }) ?? "",
-          },
-        ]}
-      />
+      {isStatement ? (
+        <TransferTable caption={importWord("stages", name)} records={records} state={state} lines={lines} />
+      ) : (
+        <Table
+          caption={importWord("stages", name)}
+          file={`import-${name}`}
+          rows={records}
+          rowKey={({ id }) => toHex(id)}
+          pageSize={pageSize}
+          columns={[
+            {
+              title: say.record,
+              show: (record) => <OneRecord record={record} />,
+              csv: (record) => recordSentence(record, { language: language() }) ?? "",
+            },
+          ]}
+        />
+      )}
       <Section title={say.toSign(count(records.length))}>
-        <Totals signed={totals.value} rows={rows} />
+        <Totals signed={isStatement ? undefined : totals.value} rows={rows} />
         {action ? (
           <>
             <p class="quiet">

@@ -15,11 +15,6 @@ interface Amount {
   readonly amount_minor?: string | undefined;
 }
 
-export interface SignedAmounts {
-  readonly deposits: readonly Amount[];
-  readonly prices: readonly Amount[];
-}
-
 /** What only a signer who has the file knows about a stage. */
 export interface StageRows {
   readonly included: readonly PlannedRow[];
@@ -27,11 +22,11 @@ export interface StageRows {
   readonly omitted: ReadonlyMap<string, readonly PlannedRow[]>;
 }
 
-/** The amounts in the bytes to be signed. A new price has its listing's currency. */
+/** The prices in the bytes to be signed. A new price has its listing's currency. */
 export async function signedAmounts(
   records: readonly LedgerRecord[],
   signal: AbortSignal,
-): Promise<SignedAmounts> {
+): Promise<Amount[]> {
   const changes = records.flatMap((record) => bodyOf({ record }, "Listing")?.price ?? []);
   const listings = await subjectsWithIds<Shape<"ListingState">>(
     "listing",
@@ -43,10 +38,7 @@ export async function signedAmounts(
     ...records.flatMap((record) => offerIn({ record }) ?? []),
     ...changes.map(({ listing = "", price_minor }) => ({ price_minor, currency: currencies.get(listing) })),
   ];
-  return {
-    deposits: records.flatMap((record) => bodyOf({ record }, "FundsIn") ?? []),
-    prices: prices.map(({ currency, price_minor }) => ({ currency, amount_minor: price_minor })),
-  };
+  return prices.map(({ currency, price_minor }) => ({ currency, amount_minor: price_minor }));
 }
 
 function totalText(amounts: readonly Amount[]): string {
@@ -58,12 +50,18 @@ function totalText(amounts: readonly Amount[]): string {
 
 const amountsIn = (rows: readonly PlannedRow[] = []) => rows.flatMap(({ amount }) => amount ?? []);
 
-export function Totals({ signed, rows }: { signed: SignedAmounts; rows: StageRows | undefined }) {
+/** `signed` is undefined for a statement, whose table has its totals. */
+export function Totals({
+  signed,
+  rows,
+}: {
+  signed: readonly Amount[] | undefined;
+  rows: StageRows | undefined;
+}) {
   const say = words();
   const strong = (text: string) => text && <strong>{text}</strong>;
   // A product's earlier stages contain no price, but they lead to its listing.
-  const prices =
-    signed.deposits.length + signed.prices.length > 0 ? signed.prices : amountsIn(rows?.included);
+  const prices = signed?.length === 0 ? amountsIn(rows?.included) : (signed ?? []);
   const omitted = Array.from(rows?.omitted ?? [], ([status, some]) => {
     const numbers = rowList(some.map(({ row }) => row));
     return [
@@ -71,13 +69,5 @@ export function Totals({ signed, rows }: { signed: SignedAmounts; rows: StageRow
       say.rowsWith(numbers, totalText(amountsIn(some))),
     ] as const;
   });
-  return (
-    <Facts
-      rows={[
-        [say.depositTotal, strong(totalText(signed.deposits))],
-        [say.priceTotal, strong(totalText(prices))],
-        ...omitted,
-      ]}
-    />
-  );
+  return <Facts rows={[[say.priceTotal, strong(totalText(prices))], ...omitted]} />;
 }

@@ -98,6 +98,18 @@ export class DepositGroups {
     return this.#columns.some((column) => column.answers?.get(valueIn(column, row, this.#options)) === false);
   }
 
+  /** Whether each of the row's statuses is empty, or known to mean success. `review` asks only about deposits. */
+  confirms(row: Row): boolean {
+    return this.#columns.every((column) => {
+      const value = valueIn(column, row, this.#options);
+      const isSuccess =
+        matches("placeholder", normalized(value)) ||
+        meaningOf(this.#options, "statuses", value) === "booked" ||
+        (!column.isRead && matches("harmless_status", normalized(value)));
+      return !column.isStatus || (column.answers?.get(value) ?? isSuccess);
+    });
+  }
+
   /**
    * Notes the subtotals in `sheet.reading`. `faulty` are the rows that have a problem. If nobody can be asked, throws a
    * `Refusal` instead of returning a question.

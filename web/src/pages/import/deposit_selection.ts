@@ -33,6 +33,9 @@ export interface Transfer {
   amount: bigint;
   debit: bigint;
   currency: string;
+  /** The planner's cells of these names, set by `selectDeposits`. */
+  payout?: string;
+  flow?: "debit" | "return" | "unclear" | undefined;
 }
 
 /** Whether only a person can tell what this cell of the status column means. */
@@ -80,7 +83,7 @@ export function selectDeposits(
   layout: Layout,
   transfers: readonly Transfer[],
   options: TableOptions,
-  isExcluded: (row: Row) => boolean,
+  groups: Readonly<Record<"excludes" | "confirms", (row: Row) => boolean>>,
 ): Map<number, Refusal> {
   const used = new Set(Array.from(layout.columns.values(), ({ index }) => index));
   const isIgnored = (role: string) => !layout.has(role) && role in (options.columns ?? {});
@@ -95,7 +98,7 @@ export function selectDeposits(
   const areAllCredits =
     others.length === 0 &&
     !matches("placeholder", normalized(direction)) &&
-    !meaningOf(options, "directions", direction) &&
+    transfers.every(({ row }) => !layout.direction(row, options)) &&
     !ignores(options, direction) &&
     !matches("outgoing_type", normalized(direction));
   if (areAllCredits)
@@ -103,17 +106,50 @@ export function selectDeposits(
 
   // A reversal leaves the original row looking like any other credit.
   const reversals = new Map<string, number>();
-  const key = ({ row, amount, debit }: Transfer, role: string) =>
-    `${String(amount || debit).replace("-", "")} ${role} ${wordKey(layout.cell(row, role).text)}`;
+  // The payer's name stands in for a missing code.
+  const textOf = ({ row }: Transfer, role: string) =>
+    layout.cell(row, role).text || (role === "member" ? layout.cell(row, "member_name").text : "");
+  const key = (one: Transfer, role: string) =>
+    `${String(one.amount || one.debit).replace("-", "")} ${role} ${wordKey(textOf(one, role))}`;
   const addReversal = (one: Transfer, role: string) => {
-    if ((!role || layout.cell(one.row, role).text) && !reversals.has(key(one, role)))
+    if ((!role || textOf(one, role)) && !reversals.has(key(one, role)))
       reversals.set(key(one, role), one.row.number);
   };
-  const addEvidentReversal = (one: Transfer) =>
-    addReversal(one, layout.cell(one.row, "member").text ? "member" : "");
+  const addEvidentReversal = (one: Transfer) => addReversal(one, textOf(one, "member") ? "member" : "");
+
+  const hasPositiveDebits = transfers.some(
+    ({ row, amount, debit }) => debit > 0n || (amount > 0n && layout.direction(row, options) === "debit"),
+  );
+
+  // Of a row that may quote a payout. Undefined for an ordinary credit, and for a row that is left out in any case.
+  function payoutFlow({ row, amount, debit }: Transfer): Transfer["flow"] {
+    if (layout.isIgnored(row, options) || (amount === 0n) === (debit === 0n)) return undefined;
+    const status = layout.cell(row, "status");
+    if (namesReversal(status) || layout.isFlaggedReversal(row)) return "unclear";
+    if (!isUnknownStatus(status.text, options) && !layout.isBooked(row, options)) return undefined;
+    const isDebit =
+      debit !== 0n ||
+      (!areAllCredits && layout.isDebit(row, options)) ||
+      (amount < 0n && !layout.has("direction") && !layout.has("debit"));
+    const isReturn = row.cells.some(namesReversal);
+    if (!isDebit && !isReturn && amount > 0n) return undefined;
+    // A return's remark often explains why the payment failed.
+    const hasFailed = (cell: Cell) =>
+      meaningOf(options, "statuses", cell.text) === "unbooked" ||
+      (isDebit && matches("failure", normalized(cell.text)) && !isConfirmed(cell));
+    const isNegated = amount + debit < 0n && (!isDebit || hasPositiveDebits);
+    if (isNegated || (isDebit && isReturn) || row.cells.some(hasFailed) || !groups.confirms(row))
+      return "unclear";
+    return isDebit ? "debit" : "return";
+  }
 
   function reasonToSkip(one: Transfer): SkipReason | undefined {
     const { row, amount, debit } = one;
+    one.payout = row.cells
+      .map(({ text }) => (matches("payout_mention", normalized(text)) ? `${text};` : ""))
+      .join("");
+    if (one.payout) one.flow = payoutFlow(one);
+    if (one.flow) return "payout";
     if (layout.isIgnored(row, options)) return "ignored";
     const isMarked = namesReversal(layout.cell(row, "status")) || layout.isFlaggedReversal(row);
     // The layout decides on an unknown status.
@@ -122,7 +158,7 @@ export function selectDeposits(
     if (amount !== 0n && debit !== 0n) throw new Refusal("both_sides", { row: row.number });
     const isDebit = !isMarked && (debit !== 0n || (!areAllCredits && layout.isDebit(row, options)));
     const isCredit = !isMarked && !isDebit && amount >= 0n;
-    if (isCredit && !isExcluded(row)) return undefined;
+    if (isCredit && !groups.excludes(row)) return undefined;
     // A negative credit is a reversal (红字冲正), unless signs are all that marks the debits.
     const isReversal =
       isMarked ||

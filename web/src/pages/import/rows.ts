@@ -81,6 +81,8 @@ export function mapRows(
         problems: [],
       };
     });
+  // Only the checks of deposits leave out the rows of payouts.
+  for (const [row, reason] of reading.reasons) if (reason === "payout") reading.reasons.delete(row);
   return { rows: rows.filter(({ row }) => !reading.reasons.has(row)), reading, review, reversals };
 }
 

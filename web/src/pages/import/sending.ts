@@ -39,7 +39,7 @@ export async function sendStage(
   for (const [at, draft] of signed.entries()) {
     const unsigned = drafts[at];
     if (!unsigned || complete.includes(draft)) continue;
-    if (job.inbox && fitsInbox(unsigned, keys))
+    if (job.inbox?.hasInbox && fitsInbox(unsigned, keys))
       job.onOutcomes(await send(submitOrAsk(unsigned, keys, job.inbox), job.signal, job.onDelay));
     else unfinished.push(draft);
   }

@@ -181,6 +181,16 @@ function readCounts(
   }
 }
 
+function addPayoutCells({ cells, problems }: InputRow, one: Transfer | undefined): void {
+  if (one?.payout) Object.assign(cells, { payout: one.payout });
+  if (!one?.flow) return;
+  Object.assign(cells, {
+    flow: one.flow,
+    amount: plainAmount(one.amount + one.debit, one.currency).replace("-", ""),
+  });
+  problems.splice(0, Infinity, ...problems.filter(({ problem }) => problem !== "other_column"));
+}
+
 class AmountReader {
   readonly #context: Context;
   readonly #name: string;
@@ -219,14 +229,11 @@ class AmountReader {
     if (!layout.has(this.#name)) return this;
     if (groups) {
       const columns = Object.fromEntries(Object.keys(mapping.positions).map((role) => [role, ""]));
-      this.#addDoubts(
-        selectDeposits(sheet, layout, this.#transfers, { ...options, columns }, (row) =>
-          groups.excludes(row),
-        ),
-      );
+      this.#addDoubts(selectDeposits(sheet, layout, this.#transfers, { ...options, columns }, groups));
       this.#addDoubts(contradictedDeposits(sheet, layout, this.#transfers, options));
     } else this.#checkTotals(false);
     this.#checkUnread(isDeposit);
+    for (const [at, [, input]] of this.#rows.entries()) addPayoutCells(input, this.#transfers[at]);
     return this;
   }
 
@@ -290,8 +297,7 @@ class AmountReader {
     if (amount instanceof Refusal) return undefined;
     return {
       amount,
-      isDebit:
-        amount < 0n || meaningOf(options, "directions", layout.cell(row, "direction").text) === "debit",
+      isDebit: amount < 0n || layout.direction(row, options) === "debit",
     };
   }
 
