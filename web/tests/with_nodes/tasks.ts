@@ -62,7 +62,7 @@ export interface Deposit {
 
 export async function enterDeposits(page: Page, deposits: readonly Deposit[]): Promise<void> {
   await openPage(page, "#/deposits");
-  await page.locator("main .primary").click();
+  await page.locator("main a[href^='#/deposits/new']").click();
   for (const [index, { oid, amount, reference }] of deposits.entries()) {
     if (index > 0) await page.getByRole("button", { name: /^(Add another deposit|再添加一笔)$/ }).click();
     const fields = page.locator("fieldset.card").nth(index);
