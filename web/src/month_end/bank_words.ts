@@ -66,9 +66,19 @@ export const words = inBothLanguages(
     reviewClearing: "Check whether it is a clearing payment",
     reviewPayouts: "Review payouts",
     party: "Payer or payee",
+    importStatement: "Import statement",
+    unmatched: {
+      open: (lines: string, amount: string) =>
+        `Unmatched transfers among the differences, according to the portal: ${lines}, totalling ${amount}. They belong to no member yet.`,
+      returned: (lines: string, amount: string) =>
+        `Unmatched transfers that a clerk has marked as returned: ${lines}, totalling ${amount}. Check that the statement shows their repayment, which the ledger does not record either.`,
+    },
+    unmatchedStep: { open: "Assign or return the unmatched money", returned: "Returned to the payer" },
     remedies: {
-      deposits: "Identify the member that paid. If this line is interest, it has no ledger entry.",
-      payouts: "Ask the bank to record the payout. If this line is a bank fee, it has no ledger entry.",
+      deposits:
+        "The bank's import of this statement records a deposit or a returned payout. Interest and unmatched money have no ledger entry.",
+      payouts:
+        "The bank's import of this statement records a payout. Bank fees and repayments of unmatched money have no ledger entry.",
       missing_at_bank: "Look for an unmatched bank line of that day, or ask the bank to trace the transfer.",
       other_amount: "Ask the bank to correct the amount.",
       other_reference:
@@ -195,9 +205,17 @@ export const words = inBothLanguages(
     reviewClearing: "核对是否为清算款",
     reviewPayouts: "查看出金",
     party: "付款方或收款方",
+    importStatement: "导入对账单",
+    unmatched: {
+      open: (lines, amount) =>
+        `据门户记录，差异中有 ${lines} 笔待认领款项，合计 ${amount}，尚不属于任何成员。`,
+      returned: (lines, amount) =>
+        `有 ${lines} 笔待认领款项已由经办人标记为已退还，合计 ${amount}。请核对对账单中是否有相应的退款，该退款同样不计入账本。`,
+    },
+    unmatchedStep: { open: "认领或退还该笔款项", returned: "已退还付款人" },
     remedies: {
-      deposits: "请先确认付款成员。如为利息，则不计入账本。",
-      payouts: "请银行确认该笔出金。如为银行手续费，则不计入账本。",
+      deposits: "入金和退汇由银行导入本对账单后记账。利息和待认领款项不计入账本。",
+      payouts: "出金由银行导入本对账单后记账。银行手续费和退还的待认领款项不计入账本。",
       missing_at_bank: "请查看当日是否有未匹配的银行明细，或请银行查询该笔转账。",
       other_amount: "请银行更正金额。",
       other_reference: "金额和日期一致。账本只保存流水号的摘要，如有疑问请向银行核实。",

@@ -135,7 +135,7 @@ export const canBatch = ({ next, frozen_by, approval, isDisputed }: Task) =>
 
 /** The seller can now attach the invoice of this delivery. */
 export const awaitsInvoice = ({ next, fields, approval, isDisputed }: Task, seller: string) =>
-  ["settle", "send_invoice"].includes(next.action) &&
+  ["settle", "settle_instead", "send_invoice"].includes(next.action) &&
   fields.seller === seller &&
   !(isDisputed || next.blocked || approval);
 

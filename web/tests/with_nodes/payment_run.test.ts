@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { program } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { type Market, openMarket } from "../../../sdk/js/tests/connector/provider.ts";
 import { barriers, chromiumPath, slowMachineMs, startBrowser } from "../browser.ts";
+import { markReturned, statementText, uploadStatement } from "./bank_statement.ts";
 import {
   chooseInvoices,
   confirmBankAccount,
@@ -125,7 +126,7 @@ describe.skipIf(!program || !chromiumPath)(
       expect(await signInvoices(seller)).toBe(2);
       await inspect(seller, "invoiced");
       expect(contracts.map(statusOf)).toEqual(["settled", "settled", "accepted", "accepted"]);
-      await signFromInbox(await signIn("exchange-a"));
+      await signFromInbox(await signIn("exchange-a", "finance", "finance-2"));
       expect(statusOf(negotiated)).toBe("settled");
       await openPage(buyer, `#/deal/${contracts[1]}`);
       await shows(buyer, `发票_${second}.pdf`);
@@ -294,6 +295,22 @@ describe.skipIf(!program || !chromiumPath)(
       await inspect(colleague, "funds");
       await openPage(buyer, "#/month");
       await shows(buyer, "仅供数据交易机构及其结算银行使用");
+    });
+
+    test("unmatched money remains a difference, which the bank's clerk sees explained", async () => {
+      const statement = statementText([
+        { date: "2026-07-01", reference: "U-1", amount: "300", name: "某某贸易" },
+        { date: "2026-07-01", reference: "U-2", amount: "50.00", name: "张三" },
+        { date: "2026-07-02", reference: "U-3", amount: "-50.00", name: "张三" },
+      ]);
+      await uploadStatement(colleague, statement);
+      await markReturned(colleague, "张三");
+      expect(await reconcile(colleague, "2026-07", statement)).toBe("存在差异");
+      for (const text of [/1 笔待认领款项，合计 300\.00/, /标记为已退还，合计 50\.00/])
+        await shows(colleague, text);
+      await colleague.locator("tr", { hasText: "U-1" }).getByText("认领或退还").waitFor();
+      await colleague.locator("tr", { hasText: "U-3" }).getByText("不计入账本").waitFor();
+      await inspect(colleague, "unmatched");
     });
   },
 );

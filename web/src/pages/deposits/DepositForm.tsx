@@ -13,12 +13,12 @@ import { type BankLine, saveLines, withLines } from "../../draft/transfers/lines
 import type { Input } from "../../forms/model.ts";
 import { formSpec } from "../../forms/spec.ts";
 import { useBatch } from "../../forms/use_batch.tsx";
+import type { BankAccount } from "../../funds/bank_accounts.ts";
 import { subjectFields } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
 import { maxBatch } from "../../tasks/task.ts";
 import { isoDay } from "../../time.ts";
 import { depositors } from "./depositors.ts";
-import type { BankAccount } from "./load.ts";
 import { words } from "./words.ts";
 
 interface Props {

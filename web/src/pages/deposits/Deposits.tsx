@@ -8,10 +8,10 @@ import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { lazy } from "../../components/lazy.tsx";
 import { type MemberPageProps, membersOnly } from "../../components/members_only.tsx";
 import { PageHeader } from "../../components/PageHeader.tsx";
+import { type BankAccount, loadBankAccounts } from "../../funds/bank_accounts.ts";
 import { nameOf } from "../../ledger/names.ts";
 import { ledgerTime } from "../../ledger/queries.ts";
 import { useLoaded } from "../../loaded.ts";
-import { type BankAccount, loadBankAccounts } from "./load.ts";
 import { RecentDeposits } from "./RecentDeposits.tsx";
 import { words } from "./words.ts";
 

@@ -5,9 +5,10 @@ import { Badge } from "../../components/Badge.tsx";
 import { Button } from "../../components/Button.tsx";
 import { TextInput } from "../../components/Field.tsx";
 import { type Column, Table } from "../../components/Table.tsx";
+import type { BankAccount } from "../../funds/bank_accounts.ts";
 import { amountColumn, dateColumn, organisationColumn } from "../../ledger/columns.tsx";
 import { useLoaded } from "../../loaded.ts";
-import { type BankAccount, type Deposit, loadRecentDeposits } from "./load.ts";
+import { type Deposit, loadRecentDeposits } from "./load.ts";
 import { words } from "./words.ts";
 
 export function RecentDeposits({ account, canCorrect }: { account: BankAccount; canCorrect: boolean }) {

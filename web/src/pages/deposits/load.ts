@@ -1,22 +1,8 @@
 import type { Shape } from "circula";
 import { ask } from "../../api.ts";
 import { digestOf } from "../../forms/reference.ts";
-import { ifFound, ifReadable, publicSubjects, subjectFields } from "../../ledger/queries.ts";
-
-/** An exchange's account at its settlement bank. */
-export interface BankAccount {
-  readonly exchange: string;
-  readonly currency: string;
-  readonly bank: string;
-}
-
-export async function loadBankAccounts(oid: string, signal: AbortSignal): Promise<BankAccount[]> {
-  const appointments = await publicSubjects<Shape<"BankState">>("bank/", signal);
-  return appointments.flatMap(({ id, fields: { bank } }) => {
-    const [exchange = "", currency = ""] = id.split("/");
-    return bank === oid || exchange === oid ? [{ exchange, currency, bank }] : [];
-  });
-}
+import type { BankAccount } from "../../funds/bank_accounts.ts";
+import { ifFound, ifReadable, subjectFields } from "../../ledger/queries.ts";
 
 /** `state` includes later corrections. Deposits made under rules 1 have none. */
 export type Deposit = Shape<"BankMovements">["rows"][number] & { state: Shape<"DepositState"> | undefined };

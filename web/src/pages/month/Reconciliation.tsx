@@ -31,6 +31,7 @@ import { readLedgerAccount } from "./bank/ledger_account.ts";
 import type { Books } from "./load.ts";
 import { balanceText, daysOf, type Outcome, verdictOf } from "./outcome.ts";
 import { Result } from "./Result.tsx";
+import { findUnmatched } from "./unmatched.ts";
 
 interface Inputs {
   readonly file?: { readonly name: string; readonly bytes: Uint8Array };
@@ -144,10 +145,12 @@ function stepOf(outcome: Outcome): number {
   return verdict === "reconciled" ? 3 : verdict === "differs" ? 2 : 0;
 }
 
-async function compare(statement: Statement, { exchange, currency, month }: Books, signal: AbortSignal) {
+async function compare(statement: Statement, books: Books, signal: AbortSignal) {
+  const { exchange, currency, month } = books;
   const period = periodOf(statement, month);
   const account = await readLedgerAccount(`account/bank/${exchange}@${exchange}/${currency}`, period, signal);
-  return { statement, comparison: new Comparison(statement, account, period) };
+  const comparison = new Comparison(statement, account, period);
+  return { statement, comparison, unmatched: await findUnmatched(comparison, books, signal) };
 }
 
 /** A dropped folder cannot be read, and is reported like an empty file. */

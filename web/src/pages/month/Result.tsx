@@ -27,7 +27,7 @@ export function Result({ of }: { of: Outcome }) {
   const { period, bank, ledger } = comparison;
   const { differences } = matchesOf(comparison);
   const [verdict, summary, notes] = [verdictOf(of), summaryOf(of), notesOf(of)] as const;
-  const columns = differenceColumns(books);
+  const columns = differenceColumns(books, of.unmatched);
   const balances: BalanceRow[] = [
     { label: say.openingBalance, bank: bank?.openingMinor, ledger: ledger.openingMinor },
     { label: say.closingBalance, bank: closingMinor, ledger: ledger.closingMinor },

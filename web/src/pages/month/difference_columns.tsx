@@ -12,8 +12,9 @@ import { useLoaded } from "../../loaded.ts";
 import { words } from "../../month_end/bank_words.ts";
 import { dayMs } from "../../time.ts";
 import type { Books } from "./load.ts";
+import type { Unmatched } from "./unmatched.ts";
 
-export function differenceColumns(books: Books): Column<Difference>[] {
+export function differenceColumns(books: Books, unmatched: Unmatched): Column<Difference>[] {
   const { exchange, currency } = books;
   const say = words();
   return [
@@ -41,7 +42,14 @@ export function differenceColumns(books: Books): Column<Difference>[] {
       ({ movement }) =>
         movement && to("account", "bank", exchange, exchange, currency, isoDate(movement.posted).slice(0, 7)),
     ),
-    { title: say.nextStep, show: (row) => nextStep(row, books) },
+    {
+      title: say.nextStep,
+      show: (row) => {
+        const status = row.line && unmatched.get(row.line);
+        if (!status) return nextStep(row, books);
+        return <a href={to("import", "deposits", { unmatched: exchange })}>{say.unmatchedStep[status]}</a>;
+      },
+    },
   ];
 }
 
@@ -57,13 +65,15 @@ function Party({ id }: { id: string }) {
 /** Under rules 1, a deposit has only the id of its record. */
 const movementAddress = (id: string) => (isObjectId(id) ? subjectAddress(id) : to("record", id));
 
-function nextStep({ kind, line, movement }: Difference, { exchange, currency, parts }: Books) {
-  const { remedies, view, reviewPayouts, recordDeposit, reviewClearing } = words();
+function nextStep({ kind, line, movement }: Difference, { exchange, currency, parts, isBank }: Books) {
+  const { remedies, view, reviewPayouts, recordDeposit, reviewClearing, importStatement } = words();
   // A returned payout is a credit too.
   const isPayout = movement?.id.startsWith("po-") || ((movement ?? line)?.amountMinor ?? 0n) < 0n;
   const page = isPayout ? "payouts" : "deposits";
   const remedy = kind === "missing_in_ledger" ? page : kind;
-  const unrecorded = isPayout ? (
+  const unrecorded = isBank ? (
+    <a href={to("import", "deposits")}>{importStatement}</a>
+  ) : isPayout ? (
     <a href={to(page)}>{reviewPayouts}</a>
   ) : (
     <a href={to(page, "new", { account: `${exchange}-${currency}` })}>{recordDeposit}</a>

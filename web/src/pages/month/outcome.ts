@@ -7,12 +7,14 @@ import { language } from "../../language.ts";
 import { words } from "../../month_end/bank_words.ts";
 import { dayMs, month, shortDay } from "../../time.ts";
 import type { Books } from "./load.ts";
+import type { Unmatched } from "./unmatched.ts";
 
 export interface Outcome {
   readonly books: Books;
   readonly fileName: string;
   readonly statement: Statement;
   readonly comparison: Comparison;
+  readonly unmatched: Unmatched;
   /** The bank's closing balance, from the file or the user. */
   readonly closingMinor: bigint | undefined;
 }
@@ -71,11 +73,19 @@ export function summaryOf(outcome: Outcome): string[] {
   const say = words();
   const { books, statement, comparison, closingMinor } = outcome;
   const { period, ledger } = comparison;
+  const unmatchedText = (status: "open" | "returned") => {
+    const lines = [...outcome.unmatched].flatMap(([line, its]) => (its === status ? line : []));
+    return (
+      lines.length > 0 && say.unmatched[status](count(lines.length), money(sumOf(lines), books.currency))
+    );
+  };
   return [
     say.period(shortDay(period.first * dayMs), shortDay(period.last * dayMs)) + linesText(comparison),
     closingMinor === undefined
       ? say.noBalance
       : balanceText(closingMinor - ledger.closingMinor, books.currency),
+    unmatchedText("open"),
+    unmatchedText("returned"),
     comparison.openingDiffers && say.openingDiffers,
     statement.gaps.length > 0 && say.inconsistent(String(statement.gaps[0]?.row)),
     !coversMonth(outcome) && say.notCovered(month(books.month)),

@@ -10,7 +10,7 @@ import type { RunRow } from "./load.ts";
 import { words } from "./words.ts";
 
 interface Props {
-  readonly caption: string;
+  readonly caption: ComponentChildren;
   readonly rows: readonly RunRow[];
   readonly actions?: ComponentChildren;
   /** Unset for payouts that are left out. */

@@ -7,8 +7,10 @@ import { Banner } from "../../../components/Banner.tsx";
 import { Button } from "../../../components/Button.tsx";
 import { Option } from "../../../components/Form.tsx";
 import { Problem } from "../../../components/Problem.tsx";
+import { UserText } from "../../../components/UserText.tsx";
 import { canSignHere } from "../../../connection.ts";
 import { createRun, maxRunPayouts } from "../../../funds/payment_runs.ts";
+import { useKeyNames } from "../../../identity/key_names.ts";
 import { useUnlockedKeys } from "../../../identity/keys.ts";
 import { UnlockKeys } from "../../../identity/UnlockKeys.tsx";
 import { useAttempt } from "../../../identity/use_attempt.ts";
@@ -23,6 +25,7 @@ import { words } from "./words.ts";
 export function VenueRuns({ venue }: { venue: BankVenue }) {
   const say = words();
   const keys = useUnlockedKeys();
+  const names = useKeyNames(venue.bank);
   const loaded = useLoaded((signal) => loadRunRows(venue, signal), [keys]);
   const [checked, setChecked] = useState(false);
   const [result, setResult] = useState<"saved" | "changed">();
@@ -69,7 +72,11 @@ export function VenueRuns({ venue }: { venue: BankVenue }) {
       rows.filter(({ state }) => state.status === "in_run"),
       ({ state }) => Number(state.run_ms),
     );
-    const isOwn = ([first]: readonly RunRow[]) => keys.some(({ key }) => key === first?.state.key);
+    const captionOf = (runMs: number, by = "") => {
+      const name = names.get(by);
+      const title = keys.some(({ key }) => key === by) ? say.ownRun : say.otherRun;
+      return [title(moment(runMs)), name && [" · ", <UserText text={name} />]];
+    };
     return (
       <>
         {rows.some(({ state }) => state.status === "unknown") && (
@@ -86,7 +93,7 @@ export function VenueRuns({ venue }: { venue: BankVenue }) {
         {Array.from(runs, ([runMs, run]) => (
           <RunTable
             key={runMs}
-            caption={(isOwn(run) ? say.ownRun : say.otherRun)(moment(runMs))}
+            caption={captionOf(runMs, run[0]?.state.key)}
             rows={run}
             hasTotal
             actions={download(

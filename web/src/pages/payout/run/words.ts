@@ -18,7 +18,7 @@ export const words = inBothLanguages(
     otherRun: (at: string) => `A colleague's run of ${at}`,
     afterRun:
       "A run does not show whether the money was transferred. Import the next bank statement to confirm its payouts. A copy omits those that have since been confirmed or held.",
-    importStatement: "Import bank statement",
+    importStatement: "Import statement",
     results: {
       saved: "The file was downloaded. Its payouts cannot enter another run.",
       changed:
@@ -65,7 +65,7 @@ export const words = inBothLanguages(
     otherRun: (at) => `同事于 ${at} 下载的批次`,
     afterRun:
       "列入批次不代表已经转账。请导入下一份银行对账单，确认其中的出金。副本不含此后已确认或被暂缓的出金。",
-    importStatement: "导入银行对账单",
+    importStatement: "导入对账单",
     results: {
       saved: "文件已下载，其中的出金不能再加入其他批次。",
       changed: "未下载文件：有出金的状态已变化，或刚被同事加入批次。请核对下方清单。",

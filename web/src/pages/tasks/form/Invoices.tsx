@@ -34,7 +34,7 @@ export default function Invoices({ queue, who }: MemberPageProps & { queue: Queu
   const say = words();
   const [files, setFiles] = useState<readonly File[]>([]);
   const [part, setPart] = useState<number>();
-  useDrop((dropped = new DataTransfer().files) => part === undefined && setFiles([...dropped]));
+  useDrop((dropped) => dropped && part === undefined && setFiles([...dropped]));
   const open = queue.tasks
     .filter((task) => awaitsInvoice(task, who.oid))
     .sort(oldestFirst)
