@@ -75,4 +75,4 @@ const isQuoted = (id: string, text: string) =>
     .normalize("NFKC")
     .toLowerCase()
     .replaceAll(/[^0-9a-z]/g, "")
-    .includes(id.slice(3, 19));
+    .includes(`po${id.slice(3, 19)}`);
