@@ -1,6 +1,7 @@
 // Two signatures for money, taking a request over, and changes of staff, on a deployed exchange.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { objectText } from "circula";
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, test } from "vitest";
 import { chromiumPath, slowMachineMs } from "../browser.ts";
@@ -60,12 +61,18 @@ async function signaturesCheck(): Promise<string | undefined> {
 
 describe.skipIf(!program || !chromiumPath)("the staff of an exchange", { timeout: slowMachineMs }, () => {
   let [member, firstDay]: (string | undefined)[] = [];
+  const payouts: string[] = [];
   const pages = {} as Record<"li" | "wang" | "zhao", Page>;
+  const deposit = (reference: string, amount: string) =>
+    `funds-in ${member} --amount ${amount} --reference ${reference} --value-date 2020-01-01`;
   useStaffedExchange({
     staff,
     async earlier() {
       member = await act("member", "member", "远帆物流", "buyer");
       firstDay = await signaturesCheck();
+      const file = join(site.directory, "early.json");
+      await asClerk("li", `draft ${deposit("E-1", "1")} --signer ${keyOf("sun")} -o ${file}`);
+      await asClerk("li", `approval ask ${file}`);
     },
   });
   beforeAll(async () => {
@@ -89,6 +96,25 @@ describe.skipIf(!program || !chromiumPath)("the staff of an exchange", { timeout
     expect(firstDay).toMatch(/^one finance key can move money until 20/);
     expect(await signaturesCheck()).toBe("deposits and payouts need two finance keys");
     expect(await act("write", staffSettings(staff))).toEqual([]);
+  });
+
+  test("add the second clerk to a request from before the policy", async () => {
+    const sun = await signInStaff("sun");
+    await openFromInbox(sun);
+    await shows(sun, "签署人数少于");
+    await press(sun, "接手");
+    await shows(sun, /需要本机构的.*(李雷.*(王芳|赵敏)|(王芳|赵敏).*李雷)/);
+    await confirm(sun);
+    const link = await sun.locator(".draft a[href^='#/inbox/']").getAttribute("href");
+    await act(
+      "command",
+      "exchange",
+      "approval",
+      "decline",
+      link?.split("/").at(-1) ?? "",
+      "--reason",
+      "test",
+    );
   });
 
   test("record a batch of deposits only together, and can decline a part", async () => {
@@ -175,7 +201,6 @@ describe.skipIf(!program || !chromiumPath)("the staff of an exchange", { timeout
 
   test("confirm a batch of payouts only together", async () => {
     const { li, wang } = pages;
-    const payouts: string[] = [];
     for (const amount of [7, 60]) {
       const words = `submit payout order --amount ${amount} --account 4711 --reference W-${amount}`;
       payouts.push((await asMember<{ id: string }>(words)).id);
@@ -203,6 +228,24 @@ describe.skipIf(!program || !chromiumPath)("the staff of an exchange", { timeout
     expect(await statuses()).toEqual(["paid", "paid"]);
   });
 
+  test("cannot record, correct or return anything alone", async () => {
+    const { rows } = await act<{ rows: { record: string; fields: { record_type?: number } }[] }>(
+      "command",
+      "exchange",
+      "history",
+      `policy/${exchangeOid}`,
+    );
+    const record = rows.find(({ fields }) => fields.record_type === 18)?.record ?? "";
+    const made = objectText("deposit", Buffer.from(record, "hex").subarray(0, 16));
+    const attempts = [
+      deposit("A-1", "0.01"),
+      `deposit correct ${made} --owner ${exchangeOid} --reason mistake`,
+      `payout returned ${payouts[0]} --reference A-2`,
+    ];
+    for (const words of attempts)
+      expect(await asClerk("li", `submit ${words} --no-dry-run`), words).toMatchObject({ code: "E_POLICY" });
+  });
+
   test("take over a customer's request, which declines the old one", async () => {
     const terms = `--types delivery --each 1.00 --total 1.00 --through 2099-01-01 --signer ${keyOf("sun")}`;
     await asMember(`draft delegate grant ${exchangeOid} ${terms} -o grant.json`);
@@ -220,6 +263,7 @@ describe.skipIf(!program || !chromiumPath)("the staff of an exchange", { timeout
   });
 
   test("lose their key with their line, and a newcomer's is registered", async () => {
+    await requestDeposits("70000");
     const wu = await startApp("wu");
     await createStaffKey(wu, "wu");
     await inspect(wu, "staff-key");
@@ -238,6 +282,16 @@ describe.skipIf(!program || !chromiumPath)("the staff of an exchange", { timeout
     expect(await asClerk("wang", `show policy/${exchangeOid}`)).toMatchObject({
       code: "E_KEY_UNKNOWN",
     });
-    await signInStaff("wu");
+    const successor = await signInStaff("wu");
+    await openFromInbox(successor, "70,000.00");
+    await press(successor, "接手");
+    await shows(successor, "您正在接手此请求");
+    await confirm(successor);
+    await openToDo(pages.li);
+    await openFromInbox(pages.li, "70,000.00");
+    await confirm(pages.li);
+    expect(await total("deposits")).toBe("7462000");
+    await openToDo(successor);
+    expect(await successor.locator("main").innerText()).not.toContain("70,000.00");
   });
 });
