@@ -470,8 +470,7 @@ Result<void> BlockRun::check_draft_current(const SignedRecord& draft, const std:
   if (!run.missing_expectation.empty()) return outdated_draft(execution, state_);
   if (done) return {};
   const Code code = done.error().code;
-  const bool moves_money = draft.fields.type() == 18 || draft.fields.type() == 29;  // FUNDS_IN and PAYOUT
-  const bool is_done = code == Code::E_BANK_REF || (code == Code::E_DUPLICATE && moves_money);
+  const bool is_done = code == Code::E_BANK_REF || (code == Code::E_DUPLICATE && is_payment(draft.fields));
   return code == Code::E_CONFLICT || is_done ? done : Result<void>();
 }
 

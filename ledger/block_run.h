@@ -13,6 +13,11 @@
 
 namespace circula::ledger {
 
+// FUNDS_IN or PAYOUT.
+[[nodiscard]] inline bool is_payment(const proto::Record& record) {
+  return record.type() == 18 || record.type() == 29;
+}
+
 class BlockRun {
  public:
   BlockRun(BlockState& state, const ChainContext& chain, crypto::CompactRange log, std::uint64_t height,

@@ -33,6 +33,24 @@ std::optional<TaskList> run_task_rules(const Rules& rules, const SubjectKey& key
   return list;
 }
 
+template <class Fields>
+std::optional<Fields> stored_fields(BlockState& state, const SubjectKey& key) {
+  const SubjectPtr subject = state.subject(key);
+  Fields fields;
+  return subject && fields.ParseFromString(subject->fields) ? std::optional(fields) : std::nullopt;
+}
+
+// A revoked key would hide whether the payment has been recorded since.
+void keep_one_current_key(BlockState& state, const proto::ApprovalState& approval, proto::Record& draft) {
+  for (const proto::ApprovalSigner& signer : approval.signers()) {
+    const auto key = stored_fields<proto::KeyState>(
+        state, key_key(PublicKey::from(crypto::as_bytes(signer.public_key()))));
+    if (signer.oid() != approval.signers(0).oid() || !key || key->revoked_at_s() != 0) continue;
+    draft.set_author(signer.public_key());
+    return draft.clear_signers();
+  }
+}
+
 // An outdated draft can never succeed, so its requester gets the only task. A payment that another record has made,
 // as after a colleague took the request over, needs none.
 void replace_tasks_of_void_draft(BlockState& state, const ChainContext& chain, TaskList& list) {
@@ -43,19 +61,14 @@ void replace_tasks_of_void_draft(BlockState& state, const ChainContext& chain, T
   const ByteView bytes = crypto::as_bytes(approval.draft());
   SignedRecord draft{bytes, {}, crypto::leaf_hash(bytes)};
   if (!draft.fields.ParseFromString(approval.draft())) return;
+  if (is_payment(draft.fields) && !list.tasks.front().permitted)
+    keep_one_current_key(state, approval, draft.fields);
   const auto current =
       BlockRun(state, chain, {}, 0, chain.time_ms).check_draft_current(draft, approval.requester());
   if (current) return;
   list.tasks.clear();
   if (current.error().code == Code::E_CONFLICT)
     list.tasks = {{.action = "redraft", .actors = {approval.requester()}, .cause = current.error()}};
-}
-
-template <class Fields>
-std::optional<Fields> stored_fields(BlockState& state, const SubjectKey& key) {
-  const SubjectPtr subject = state.subject(key);
-  Fields fields;
-  return subject && fields.ParseFromString(subject->fields) ? std::optional(fields) : std::nullopt;
 }
 
 template <class Body>
