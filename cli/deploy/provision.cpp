@@ -115,8 +115,11 @@ Result<ledger::KeyHandle> make_staff_keys(Shell& shell, const Deployment& deploy
     key.set_usage(std::ranges::find(kFirstRecordKeys, person.role, &RecordKey::usage)->number);
     key.set_possession(person.file->possession_on({}));
   }
+  // An officer key cannot sign for the exchange's fee, so somebody must have a CDO key.
+  const bool has_cdo = std::ranges::contains(description.staff, "cdo", &Person::role);
   for (const RecordKey& wanted : kFirstRecordKeys) {
-    if (has_staff ? wanted.usage != "officer" : wanted.usage == "finance" && !description.is_pilot) continue;
+    if (wanted.usage == "finance" ? has_staff || !description.is_pilot : wanted.usage == "cdo" && has_cdo)
+      continue;
     CIRCULA_TRY(const auto key, make_key_once(shell, deployment.home, std::string(wanted.name), wanted.usage,
                                               is_encrypted, description.scheme));
     CIRCULA_TRY(add_founding_key(key, wanted.number, exchange));

@@ -32,14 +32,15 @@ bool is_founding_key(const Deployment& deployment, const std::string& key) {
   return false;
 }
 
-// By public key. The home's officer keys are those of the person without a file.
+// By public key. The home's officer and CDO keys are those of the person without a file.
 Result<std::map<std::string, const Person*>> described_keys(const Deployment& deployment) {
   CIRCULA_TRY(const auto own, list_keys(deployment.home));
   std::map<std::string, const Person*> keys;
   for (const Person& person : deployment.description.staff) {
     if (person.file) keys[hex_of(*person.file)] = &person;
     for (const StoredKey& key : own) {
-      if (!person.file && key.usage == "officer") keys[crypto::to_hex(key.key.view())] = &person;
+      if (!person.file && (key.usage == "officer" || key.usage == "cdo"))
+        keys[crypto::to_hex(key.key.view())] = &person;
     }
   }
   return keys;
