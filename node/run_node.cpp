@@ -171,6 +171,7 @@ Result<Restart> serve(Reload& files, const Program& program, const Signals& sign
   options.random = [](std::span<std::uint8_t> out) { crypto::random_bytes(out); };
   options.has_views = config.has_views;
   options.portals = config.http_portals;
+  options.fees_ppm = config.fees_ppm;
   options.filing_number = config.http_filing_number;
   options.withheld = files.withheld();
   options.access_log = files.access_log();

@@ -73,6 +73,7 @@ struct Description {
   std::vector<std::string> switches;
   ledger::proto::GenesisOrganisation exchange;  // without keys
   crypto::Scheme scheme = crypto::Scheme::kEd25519;
+  std::optional<std::uint32_t> fee_ppm;
   std::vector<Host> hosts;
   std::vector<Institution> institutions;
   std::vector<Person> staff;

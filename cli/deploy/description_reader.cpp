@@ -46,6 +46,9 @@ constexpr node::ConfigKey kDescriptionKeys[] = {
     {"exchange.registrar_code", "string", "",
      "The prefix of its certificate numbers. Required for a registrar."},
     {"exchange.region", "string", "", "Its region, as a code of GB/T 2260."},
+    {"exchange.fee", "string", "",
+     "Its share of each sale, such as `2%`. A change applies to later listings. Without it, sellers type a "
+     "fee."},
     {"exchange.scheme", "string", "ed25519", "Signature scheme of its staff's keys: `ed25519` or `sm2`."},
     {"staff", "table", "", "A table for each of up to 30 [people](deployment.md#staff), named like a host."},
     {"staff.NAME.name", "string", "", "The person's name, of up to 60 bytes. Required."},
@@ -247,6 +250,7 @@ void DescriptionReader::read_exchange() {
   } else if (!text_of(code_key).empty()) {
     fault("only a registrar has a code; add \"registrar\" to exchange.kinds, or remove this line", code_key);
   }
+  if (table_.at_path("exchange.fee")) out_.fee_ppm = fee_of("exchange.fee");
   if (one_of("exchange.scheme", {"ed25519", "sm2"}) == "sm2") out_.scheme = crypto::Scheme::kSm2;
 }
 

@@ -13,6 +13,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/proof/trust_policy.h"
+#include "node/runtime/percentage.h"
 
 namespace circula::cli::deploy {
 namespace {
@@ -111,6 +112,11 @@ class HostFiles {
     set_key(table, "log.access", "/var/log/circula/access.log");
     if (const std::string portal = description_.origin_of(kPortal); !portal.empty())
       table["http"].as_table()->emplace<toml::array>("portals").first->second.as_array()->push_back(portal);
+    if (const auto& fee = description_.fee_ppm) {
+      const toml::table own_fee{{"exchange", description_.exchange.oid()},
+                                {"rate", node::percentage_text(*fee)}};
+      set_key(table, "fees", toml::array{own_fee});
+    }
     // The genesis and invites have each node's first address, and a new node calls the older ones. A replacement
     // therefore restarts no other voter.
     toml::array peers;

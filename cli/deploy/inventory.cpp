@@ -169,6 +169,7 @@ boost::json::object founding_terms(const Description& description) {
   boost::json::object terms;
   for (const node::ConfigKey& key : description_keys()) {
     if (!key.name.starts_with("chain.") && !key.name.starts_with("exchange.")) continue;
+    if (key.name == "exchange.fee") continue;
     std::ostringstream text;
     if (const auto value = description.source.at_path(key.name)) text << value;
     terms[key.name] = text.str();

@@ -1,29 +1,18 @@
 #include "cli/sale/revenue_split.h"
 
-#include <re2/re2.h>
 #include <algorithm>
 #include <boost/json.hpp>
-#include <optional>
 
 #include "cli/records/contract_defaults.h"
 #include "client/text/quoted_text.h"
 #include "crypto/try.h"
 #include "ledger/revenue/revenue_agreement.h"
+#include "node/runtime/percentage.h"
 
 namespace circula::cli {
 namespace {
 
 constexpr std::uint32_t kAllPpm = 1'000'000;
-
-// The sign is required, because other commands take shares in ppm.
-std::optional<std::uint32_t> percentage_ppm(const std::string& text) {
-  static const RE2 form(R"((\d{1,3})(?:\.(\d{1,4}))?(?:%|％))");
-  std::string whole, fraction;
-  if (!RE2::FullMatch(text, form, &whole, &fraction)) return std::nullopt;
-  fraction.resize(4, '0');
-  const auto ppm = static_cast<std::uint32_t>(std::stoul(whole + fraction));
-  return ppm <= kAllPpm ? std::optional(ppm) : std::nullopt;
-}
 
 }  // namespace
 
@@ -39,9 +28,9 @@ boost::json::object RevenueSplit::terms() const {
 }
 
 Result<RevenueSplit> read_revenue_split(const Arguments& arguments, const std::string& seller,
-                                        const std::string& exchange, const OidResolver& resolve) {
-  const auto fee = arguments.has("commission") ? percentage_ppm(arguments.text("commission"))
-                                               : contract_default("/commission_ppm");
+                                        const std::string& exchange, std::uint32_t fee_ppm,
+                                        const OidResolver& resolve) {
+  const auto fee = arguments.has("commission") ? node::percentage_ppm(arguments.text("commission")) : fee_ppm;
   if (!fee)
     return error(Code::E_USAGE, UserMessage("--commission must be a percentage such as 2% or 0.5%, not {}",
                                             quoted_text(arguments.text("commission"))));
@@ -49,7 +38,8 @@ Result<RevenueSplit> read_revenue_split(const Arguments& arguments, const std::s
   std::uint32_t remainder = kAllPpm;
   for (const std::string& text : arguments.list("share")) {
     const auto equals = text.rfind('=');
-    const auto ppm = equals == std::string::npos ? std::nullopt : percentage_ppm(text.substr(equals + 1));
+    const auto ppm =
+        equals == std::string::npos ? std::nullopt : node::percentage_ppm(text.substr(equals + 1));
     if (!ppm || *ppm == 0)
       return error(
           Code::E_USAGE,

@@ -26,10 +26,10 @@ struct RevenueSplit {
 
 using OidResolver = std::function<Result<std::string>(const std::string& typed)>;
 
-// Reads --commission and --share. The seller comes first and receives the remainder. The other payees are sorted, so that the
-// terms do not depend on the order of the options.
+// Reads --commission, which defaults to `fee_ppm`, and --share. The seller comes first and receives the remainder. The other
+// payees are sorted, so that the terms do not depend on the order of the options.
 [[nodiscard]] Result<RevenueSplit> read_revenue_split(const Arguments& arguments, const std::string& seller,
-                                                      const std::string& exchange,
+                                                      const std::string& exchange, std::uint32_t fee_ppm,
                                                       const OidResolver& resolve);
 
 }  // namespace circula::cli

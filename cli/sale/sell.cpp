@@ -46,8 +46,9 @@ class Selling {
   Result<void> prepare() {
     CIRCULA_TRY(exchange_, run_.names().exchange_of(arguments_.text("exchange"), seller_.oid()));
     CIRCULA_TRY(run_.check_kind(exchange_, proto::ORG_KIND_EXCHANGE, "--exchange"));
+    CIRCULA_TRY(const std::uint32_t fee_ppm, announced_fee());
     CIRCULA_TRY(split_,
-                read_revenue_split(arguments_, seller_.oid(), exchange_,
+                read_revenue_split(arguments_, seller_.oid(), exchange_, fee_ppm,
                                    [this](const std::string& typed) { return run_.names().oid(typed); }));
     CIRCULA_TRY(seller_.check_options("listing list", arguments_, {"offer"}));
     CIRCULA_TRY(find_data());
@@ -96,6 +97,15 @@ class Selling {
   }
 
  private:
+  // The node's word. The review shows it before the seller signs.
+  [[nodiscard]] Result<std::uint32_t> announced_fee() const {
+    CIRCULA_TRY(const auto status, api::as<api::Status>(seller_.client.get("/v1/status")));
+    for (const auto& fee : status.fees()) {
+      if (fee.exchange() == exchange_) return static_cast<std::uint32_t>(fee.rate_ppm());
+    }
+    return 0U;
+  }
+
   [[nodiscard]] bool is_api() const {
     return product_.exists() ? product_->kind() == proto::PRODUCT_KIND_API
                              : is_url_ || arguments_.has("tariff");

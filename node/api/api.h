@@ -51,6 +51,7 @@ struct ApiOptions {
   bool has_views = true;
   std::vector<std::string> portals = {};  // origins
   std::string filing_number = {};
+  std::map<std::string, std::uint32_t, std::less<>> fees_ppm = {};  // by exchange
   std::shared_ptr<const WithheldList> withheld = std::make_shared<WithheldList>();
   std::shared_ptr<AccessLog> access_log = {};  // null: none
   std::string operator_token = {};             // empty: the routes that require one refuse every request

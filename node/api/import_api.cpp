@@ -24,8 +24,8 @@ namespace {
 // Reads for one request, and remembers the results.
 class ImportFacts {
  public:
-  ImportFacts(const Backend& backend, const Caller& caller, views::Follower& followed)
-      : backend_(backend), caller_(caller), followed_(followed) {}
+  ImportFacts(Context& context, const Caller& caller)
+      : backend_(context.backend), options_(context.options), caller_(caller), followed_(context.followed) {}
 
   std::optional<std::string> operator()(const std::string& key) {
     if (const auto known = known_.find(key); known != known_.end()) return known->second;
@@ -53,6 +53,10 @@ class ImportFacts {
   [[nodiscard]] ledger::Result<std::optional<std::string>> load(const std::string& key) {
     if (key == imports::kGenesisTimeFact)
       return std::optional(std::to_string(backend_.genesis().message().time_ms() / 1000));
+    if (key.starts_with(imports::kFeePrefix)) {
+      const auto fee = options_.fees_ppm.find(key.substr(imports::kFeePrefix.size()));
+      return fee == options_.fees_ppm.end() ? std::nullopt : std::optional(std::to_string(fee->second));
+    }
     if (key.starts_with(imports::kDepositsPrefix)) return deposits_.fact(key);
     if (key.starts_with(imports::kKeysPrefix)) return keys(key.substr(imports::kKeysPrefix.size()));
     if (key.starts_with(imports::kPaidPrefix))
@@ -99,6 +103,7 @@ class ImportFacts {
   }
 
   const Backend& backend_;
+  const ApiOptions& options_;
   const Caller& caller_;
   views::Follower& followed_;
   RecordedDeposits deposits_{backend_, caller_};
@@ -227,7 +232,7 @@ Answer plan_import(Context& context, const imports::CodeLabels& labels, const Re
   CIRCULA_TRY(read_import_options(body, asked));
   imports::survey_rows(asked, body["rows"].get_array());
 
-  ImportFacts facts(backend, caller, context.followed);
+  ImportFacts facts(context, caller);
   boost::json::array plans;
   for (const auto& row : body["rows"].get_array())
     plans.push_back(import_row_view(row.at("row"),

@@ -98,6 +98,10 @@ json::object status_view(const Context& context) {
   if (const auto& portals = context.options.portals; !portals.empty())
     view["portals"] = boost::json::array(portals.begin(), portals.end());
   if (!context.options.filing_number.empty()) view["filing_number"] = context.options.filing_number;
+  json::array fees;
+  for (const auto& [exchange, ppm] : context.options.fees_ppm)
+    fees.push_back(json::object{{"exchange", exchange}, {"rate_ppm", ppm}});
+  if (!fees.empty()) view["fees"] = std::move(fees);
   if (const auto restart = last_restart(context.backend)) {
     json::object& shown =
         view["restart"].emplace_object() = {{"height", number_text(restart->height)},

@@ -11,6 +11,7 @@
 #include "node/api/consequence_view.h"
 #include "node/api/context.h"
 #include "node/api/envelope_answer.h"
+#include "node/api/missing_fee.h"
 #include "node/api/parameters.h"
 #include "node/api/posted_message.h"
 #include "node/api/subscription_view.h"
@@ -247,13 +248,18 @@ Answer answer_dry_run(Context& context, const Caller& caller, const ledger::Enve
                       bool is_brief) {
   const Backend& backend = context.backend;
   CIRCULA_TRY(check_expectations_readable(caller, envelope));
-  CIRCULA_TRY(const auto runs, backend.dry_run(envelope, !is_brief, monthly_contracts(context.followed)));
+  CIRCULA_TRY(auto runs, backend.dry_run(envelope, !is_brief, monthly_contracts(context.followed)));
   CIRCULA_TRY(check_open_to(caller, runs));
   CIRCULA_TRY(check_replaced_terms_readable(backend, caller, envelope));
   json::array records;
   ConsequenceView consequences(backend, caller);
   for (std::size_t n = 0; n < runs.size(); ++n) {
     json::object record = dry_run_view(caller, runs[n]);
+    if (!is_brief && !runs[n].effects.empty()) {
+      const auto records_so_far = std::span(envelope.records()).first(n + 1);
+      if (auto hazard = missing_fee(backend, caller, context.options, records_so_far))
+        runs[n].hazards.push_back(*std::move(hazard));
+    }
     if (!is_brief) put_effects(record, backend, caller, runs[n], consequences);
     record["record"] = hex_text(envelope.records()[n].id.view());
     record["position"] = n;

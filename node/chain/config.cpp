@@ -58,6 +58,10 @@ constexpr ConfigKey kKeys[] = {
      "`https://portal.example.org`."},
     {"http.filing_number", "string", "",
      "The service's filing number with the Cyberspace Administration, which the web UI shows in its footer."},
+    {"fees", "list", "",
+     "Exchanges' fees, as tables such as `{exchange = \"OID\", rate = \"2%\"}`. Selling forms, `circula "
+     "sell` and "
+     "imports apply them, and a listing without its fee is a hazard."},
     {"peers", "list", "", "Addresses of the other nodes, as tables with the keys `id` and `address`."},
     {"ignore_voters", "list", "",
      "Ids of voters that this node excludes from consensus, such as `[2]`. Use it only to remove a censoring "
@@ -131,6 +135,7 @@ class ConfigReader : SettingsReader {
     config_.http_portals = origins_of("http.portals");
     config_.http_filing_number = value_of<std::string>("http.filing_number", "");
     config_.reconciled_restart = count_of("reconciled_restart", 0);
+    read_fees();
     read_budget();
     read_peers();
     read_ignored_voters();
@@ -254,6 +259,21 @@ class ConfigReader : SettingsReader {
       return fault("http.address_header requires http.origin: without a proxy, clients could set the header",
                    "http.address_header");
     config_.http_address_header = lower_case(name);
+  }
+
+  void read_fees() {
+    const auto list = table_["fees"];
+    if (list && !list.is_array()) return fault("start each fee with the line [[fees]]", "fees");
+    for (std::size_t at = 0; list[at]; ++at) {
+      const std::string field = fmt::format("fees[{}]", at),
+                        oid = list[at]["exchange"].value_or(std::string());
+      if (oid.empty() || list[at].as_table()->size() != 2)
+        fault("a fee must have exactly two keys: exchange and rate", field);
+      else if (const auto valid = ledger::check_oid(oid); !valid)
+        fault(valid.error().detail, field + ".exchange");
+      else if (!config_.fees_ppm.emplace(oid, fee_of(field + ".rate")).second)
+        fault(UserMessage("the organisation {} is listed twice", oid), field + ".exchange");
+    }
   }
 
   BudgetLimits limits_of(const std::string& table, const BudgetLimits& fallback) {

@@ -45,6 +45,7 @@ struct NodeConfig {
   std::string http_address_header;          // in lower case; empty: none
   std::vector<std::string> http_portals;    // origins
   std::string http_filing_number;
+  std::map<std::string, std::uint32_t, std::less<>> fees_ppm;  // by exchange
   std::uint64_t reconciled_restart = 0;
   BudgetConfig budget;
   std::vector<PeerConfig> peers;

@@ -7,6 +7,7 @@
 
 #include "ledger/values/nearest_name.h"
 #include "node/chain/config.h"
+#include "node/runtime/percentage.h"
 
 namespace circula::node {
 
@@ -64,6 +65,14 @@ class SettingsReader {
                 .followed_by(ledger::nearest_name_hint(value.is_table() ? "[" + name + "]" : name, known)),
             name);
     }
+  }
+
+  // In ppm. A fee of 100% would leave the seller nothing.
+  std::uint32_t fee_of(std::string_view key) {
+    const auto ppm = percentage_ppm(table_.at_path(key).value_or(std::string()));
+    if (ppm && *ppm < 1'000'000) return *ppm;
+    fault("expected a percentage below 100%, in quotes and with its sign, such as \"2%\"", key);
+    return 0;
   }
 
   template <class T>

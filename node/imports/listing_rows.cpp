@@ -5,6 +5,7 @@
 #include "ledger/market/listing.h"
 #include "ledger/market/listing_details.pb.h"
 #include "ledger/money/account.pb.h"
+#include "node/runtime/percentage.h"
 
 namespace circula::node::imports {
 namespace {
@@ -38,6 +39,22 @@ void fill_offer(Row& row, proto::ListingOpen& offer, bool is_new) {
   }
 }
 
+std::optional<std::uint32_t> announced_fee(const Row& row, const std::string& exchange) {
+  return row.facts(std::string(kFeePrefix) + exchange).transform([](const std::string& ppm) {
+    return static_cast<std::uint32_t>(std::stoul(ppm));
+  });
+}
+
+// For a product without an agreement.
+void check_fee(Row& row, const std::string& exchange) {
+  const auto fee = announced_fee(row, exchange);
+  if (!fee) return;
+  if (const auto* typed = row.value("fee"); typed != nullptr && typed->as_int64() != *fee)
+    row.report("fee", "other_fee", percentage_text(typed->to_number<std::uint32_t>()), percentage_text(*fee));
+  else if (typed == nullptr && *fee != 0)
+    row.note({"", "fee", "", percentage_text(*fee)});
+}
+
 proto::DetailedListingOpen new_listing(Row& row, const std::string& exchange) {
   proto::DetailedListingOpen listing;
   proto::ListingOpen& offer = *listing.mutable_offer();
@@ -56,11 +73,13 @@ proto::DetailedListingOpen new_listing(Row& row, const std::string& exchange) {
 proto::AgreementTerms imported_terms(const Row& row, const std::string& owner, const std::string& exchange) {
   proto::AgreementTerms terms;
   terms.set_rounding(proto::ROUNDING_LARGEST_REMAINDER);
-  if (const auto* fee = row.value("fee"); fee != nullptr && fee->as_int64() != 0) {
+  const auto* typed = row.value("fee");
+  if (const std::uint32_t fee =
+          typed != nullptr ? typed->to_number<std::uint32_t>() : announced_fee(row, exchange).value_or(0)) {
     auto& percent = *terms.add_steps()->mutable_percent();
     percent.set_payee(exchange);
     percent.set_base(proto::SHARE_BASE_GROSS);
-    percent.set_rate_ppm(fee->to_number<std::uint32_t>());
+    percent.set_rate_ppm(fee);
   }
   auto& payee = *terms.add_steps()->mutable_split()->add_payees();
   payee.set_party(owner);
@@ -69,6 +88,7 @@ proto::AgreementTerms imported_terms(const Row& row, const std::string& owner, c
 }
 
 void plan_agreement(Row& row, const std::string& owner, const proto::ListingOpen& offer) {
+  check_fee(row, offer.exchange());
   proto::Agreement body;
   proto::AgreementRegister& agreement = *body.mutable_register_();
   agreement.set_version(1);
@@ -138,7 +158,11 @@ void plan_listing_change(Row& row, const ledger::ObjectId& id, const proto::List
 
 }  // namespace
 
-void check_listing(Row& row, const std::string& owner) { new_listing(row, row.exchange_of(owner)); }
+void check_listing(Row& row, const std::string& owner) {
+  const std::string exchange = row.exchange_of(owner);
+  new_listing(row, exchange);
+  check_fee(row, exchange);
+}
 
 void plan_listing(Row& row, const ledger::ObjectId& id, const proto::ProductState& product) {
   const std::string exchange = row.exchange_of(product.maker());

@@ -31,6 +31,8 @@ inline constexpr std::string_view kNamedPrefix = "named/", kSimilarPrefix = "sim
 inline constexpr std::string_view kKeysPrefix = "keys/";
 // Each is followed by a payout's key. The fact is the digest of the bank reference that was recorded with this result.
 inline constexpr std::string_view kPaidPrefix = "paid/", kReturnedPrefix = "returned/";
+// Followed by an exchange's oid. The fact is its fee in ppm, if the node's settings have one.
+inline constexpr std::string_view kFeePrefix = "fee/";
 // In seconds.
 inline constexpr std::string_view kGenesisTimeFact = "genesis-time";
 

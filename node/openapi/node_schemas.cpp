@@ -54,6 +54,7 @@ Schema status_schema() {
        has("views", flag()),
        may_have("portals", list_of(text())),
        may_have("filing_number", text()),
+       may_have("fees", list_of(object({has("exchange", text()), has("rate_ppm", number())}))),
        may_have("restart",
                 object({has("height", decimal()), has("last_height", decimal()), has("recent", flag()),
                         has("holds_payouts", flag()), time("time"), time("last_time")})),

@@ -190,6 +190,61 @@ class Products(ImportChain):
                 self.load("registrar", kind, file, "--set", f"owner=@{member}")
 
 
+class AnnouncedFee(ImportChain):
+    """The node's settings give exchange-a a fee of 2.5%."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.exchange = json.loads((cls.home("exchange-a") / "settings.json").read_text())["oid"]
+        cls.command("", "down", "--dir", "net")
+        with (cls.directory / "net/1/node.toml").open("a") as settings:
+            settings.write(f'\n[[fees]]\nexchange = "{cls.exchange}"\nrate = "2.5%"\n')
+        cls.command("", "up", "--dir", "net")
+
+    def first_step(self, agreement):
+        step = self.fields(f"agreement/{agreement}/1")["terms"]["steps"][0].get("percent", {})
+        return step.get("payee"), step.get("rate_ppm")
+
+    def sell(self, title, *options, **expectation):
+        data = self.table([[title]], title)
+        selling = "sell", data, "--title", title, "--price", 100, "--with", "registrar,exchange-a,vendor-b"
+        return self.command("", *selling, "--ctx", "provider", "--exchange", "@exchange-a", *options, **expectation)
+
+    def test_an_import_applies_it_and_refuses_another(self):
+        self.certified_asset("Ports")
+        file = self.table([["Title", "Description", "Source assets", "Price"], ["Berths", "Occupancy", "Ports", "5"]])
+        other = self.load("provider", "products", file, *AT_EXCHANGE, "--set", "fee=1%", expected=REJECTED)
+        self.assertEqual(problems(other), {(2, "fee", "other_fee")})
+        first = self.load("provider", "products", file, *AT_EXCHANGE)
+        self.assertIn((2, "", "fee"), changes(first))
+        self.load("registrar", "products", file, *OF_PROVIDER)
+        for _ in "agreement", "list":
+            self.load("exchange-a", "sign", *self.load("provider", "products", file, *AT_EXCHANGE)["drafts"])
+        agreement = self.related(first["rows"][0]["subject"], "listing")[0]["fields"]["agreement"]
+        self.assertEqual(self.first_step(agreement), (self.exchange, 25_000))
+
+    def test_sell_applies_it(self):
+        self.assertEqual(self.first_step(self.sell("Buses")["agreement"]), (self.exchange, 25_000))
+
+    def test_a_listing_without_it_is_a_hazard_for_both_signers(self):
+        for title, options in ("Trams", ["0%"]), ("Ferries", ["2%", "--share", "@vendor-b=30%"]):
+            refused = self.sell(title, "--commission", *options, expected=REJECTED, as_json=False)
+            self.assertRegex(refused, r"(?s)fee of\s2\.5%.*missing_fee")
+        (product,) = [
+            one["id"]
+            for one in self.related("org/" + self.settings("provider")["oid"], "product")
+            if one["fields"]["title"] == "Ferries"
+        ]
+        listing = "listing", "list", product, "--exchange", "@exchange-a", "--price", "100.00", "--offer", __file__
+        agreement = "--agreement", self.related(f"product/{product}", "agreement")[0]["id"]
+        self.command("provider", "draft", *listing, *agreement, "-o", "list.json", "--accept-hazard", "missing_fee")
+        self.assertIn("missing_fee", self.command("exchange-a", "sign", "list.json", expected=REJECTED, as_json=False))
+
+    def test_a_higher_fee_is_no_hazard(self):
+        self.assertIn("listing", self.sell("Taxis", "--commission", "3%"))
+
+
 class NeverTwice(ImportChain):
     def test_killed_with_an_envelope_in_flight(self):
         titles = [f"Sensor {n}" for n in range(1100)]

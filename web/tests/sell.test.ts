@@ -110,6 +110,17 @@ describePages("selling", (pages) => {
     await previewSixThousand(page);
   });
 
+  test("applies the fee that the node announces, and does not ask for one", async () => {
+    const given = answers();
+    const fees = [{ exchange, rate_ppm: 20_000 }];
+    const page = await open({ ...given, "/v1/status": { ...Object(given["/v1/status"]), fees } });
+    await shows(page, /The exchange receives its fee of 2\s?% from each sale/);
+    expect(await page.getByLabel("Exchange fee").count()).toBe(0);
+    await page.getByLabel("Share", { exact: true }).fill("70");
+    await addPayee(page, vendor, 30);
+    await previewSixThousand(page);
+  });
+
   test("states the chain's waiting periods before anything is entered", async () => {
     const given = {
       ...answers(),

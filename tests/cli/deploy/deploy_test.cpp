@@ -115,7 +115,7 @@ class Deploying : public ::testing::Test {
 
 TEST_F(Deploying, gives_each_host_only_its_own_keys) {
   ASSERT_EQ(deploy().exit, 0);
-  EXPECT_EQ(private_keys("").size(), 17U) << "3 officer keys, 2 for services, and 4 for each node";
+  EXPECT_EQ(private_keys("").size(), 18U) << "3 officer keys, a CDO key, 2 for services, and 4 for each node";
   EXPECT_EQ(private_keys("deployment/hosts/a").size(), 6U);
   EXPECT_EQ(private_keys("deployment/hosts/b"), private_keys("deployment/private/nodes/2"));
   EXPECT_EQ(std::filesystem::status(scratch_ / "deployment").permissions(),
@@ -130,7 +130,7 @@ TEST_F(Deploying, founds_with_the_staffs_own_keys_and_asks_for_the_policy) {
   const std::string text = deploy().out;
   EXPECT_THAT(text, HasSubstr("approval-policy set --rule funds_in:finance,finance"));
   EXPECT_EQ(founding_keys()[ledger::proto::KEY_USAGE_FINANCE], 2);
-  EXPECT_EQ(private_keys("home").size(), 4U) << "2 officer keys, and 2 for services";
+  EXPECT_EQ(private_keys("home").size(), 5U) << "2 officer keys, a CDO key, and 2 for services";
   const std::string key = read_text(secrets_ / "li/keys/key-1.pub").substr(0, 64);
   EXPECT_THAT(files().at("deployment/hosts/a/portal/portal.toml"), HasSubstr(key + " = \"港城财务甲\""));
 }
@@ -235,6 +235,21 @@ TEST_F(Deploying, shows_an_edit_but_no_secret) {
   EXPECT_EQ(private_keys(""), keys);
 }
 
+TEST_F(Deploying, tells_every_node_the_fee_which_can_change) {
+  ASSERT_EQ(deploy().exit, 0);
+  edit("fee = \"2%\"", "fee = \"0.35％\"");
+  ASSERT_EQ(deploy().exit, 0);
+  for (const char* host : {"a", "b", "c"}) {
+    const auto config = node::read_config(scratch_ / fmt::format("deployment/hosts/{}/node/node.toml", host));
+    EXPECT_THAT(config.value().fees_ppm, ::testing::ElementsAre(std::pair(test_oid(1), 3'500U)));
+  }
+  std::string earlier = "\"0.35％\"";
+  for (const std::string unclear : {"\"2\"", "0.02", "\"100%\""}) {
+    edit("fee = " + std::exchange(earlier, unclear), "fee = " + unclear);
+    EXPECT_THAT(deploy().err, HasSubstr(line_with("fee = ") + "exchange.fee: expected a percentage"));
+  }
+}
+
 TEST_F(Deploying, keeps_the_keys_of_a_host_that_was_deleted_by_mistake) {
   ASSERT_EQ(deploy().exit, 0);
   const Files before = files();
@@ -336,7 +351,7 @@ TEST_F(Deploying, encrypts_the_sm2_keys_of_staff_but_no_key_of_a_service) {
   ASSERT_EQ(done.exit, 0) << done.err;
   EXPECT_TRUE(ledger::has_sm2_key(genesis().organisations(0)));
   const auto is_encrypted = [](const std::string& key) { return key.find("ENCRYPTED") != std::string::npos; };
-  EXPECT_EQ(std::ranges::count_if(private_keys(""), is_encrypted), 3);
+  EXPECT_EQ(std::ranges::count_if(private_keys(""), is_encrypted), 4);
   EXPECT_EQ(std::ranges::count_if(private_keys("deployment/hosts"), is_encrypted), 0);
 }
 

@@ -11,7 +11,7 @@ Result<RevenueSplit> split_of(std::vector<std::string> shares, const std::string
   Arguments arguments;
   arguments.set("share", std::move(shares));
   arguments.set("commission", {fee});
-  return read_revenue_split(arguments, "seller", "exchange",
+  return read_revenue_split(arguments, "seller", "exchange", 0,
                             [](const std::string& typed) -> Result<std::string> { return typed.substr(1); });
 }
 

@@ -60,6 +60,7 @@ export const words = inBothLanguages(
 
     fee: "Exchange fee",
     feeHint: "Ask the exchange for its fee; it must also sign these terms. Enter 0 for no fee.",
+    announcedFee: (rate: string) => `The exchange receives its fee of ${rate} from each sale.`,
     royalty: (source: string) => `Royalty for ${source}`,
     royaltyHint: (rate: string) => `The licence requires at least ${rate} of the price.`,
     deductionsTooHigh: (total: string) =>
@@ -185,6 +186,7 @@ export const words = inBothLanguages(
 
     fee: "交易服务费率",
     feeHint: "请向交易机构确认费率，条款须经其签署。不收费请填 0。",
+    announcedFee: (rate) => `每笔销售向交易机构支付 ${rate} 的交易服务费。`,
     royalty: (source) => `许可使用费：${source}`,
     royaltyHint: (rate) => `许可要求不低于价格的 ${rate}。`,
     deductionsTooHigh: (total) => `交易服务费与许可使用费合计 ${total}，请调整至 100% 以内。`,

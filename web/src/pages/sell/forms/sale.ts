@@ -3,6 +3,8 @@
 import type { Shape } from "circula";
 import { hasStandingOffers } from "circula/internal";
 import standard from "../../../../../definitions/contract_defaults.json";
+import { ask } from "../../../api.ts";
+import type { Status } from "../../../api_types.ts";
 import { soleArbitrator } from "../../../forms/kinds/standing_offers.ts";
 import { homeExchange, lookUp } from "../../../forms/lookup.ts";
 import type { Choice } from "../../../forms/model.ts";
@@ -23,7 +25,7 @@ export async function loadSale(
 ) {
   const { title, agreement } = progress ?? {};
   const version = versionInForce(agreement, nowMs);
-  const [right, royalties, current, home, product, forum] = await Promise.all([
+  const [right, royalties, current, home, product, forum, { fees = [] }] = await Promise.all([
     title && lookUp<Shape<"RightState">>(`right/${title.id}/O`),
     requiredRoyalties(title ? [title] : sources, signal),
     agreement && loadTerms(`${agreement.id}/${version || agreement.fields.versions.length}`),
@@ -32,6 +34,7 @@ export async function loadSale(
       ? lookUp<Shape<"ProductVersionState">>(`product/${title.id}/${title.fields.versions}`)
       : undefined,
     hasStandingOffers(rules) ? soleArbitrator() : undefined,
+    ask<Status>("/v1/status", { signal }),
   ]);
   const holders = title ? (right?.holders ?? []) : [{ oid, ppm: 1_000_000 }];
   const currency = agreement?.fields.currency ?? royalties[0]?.currency ?? standard.currency;
@@ -47,6 +50,8 @@ export async function loadSale(
     currency,
     exchanges,
     exchange,
+    /** By exchange, as the node reports them. The seller types any other. */
+    fees: new Map(fees.map((fee) => [fee.exchange, fee.rate_ppm])),
     description,
     forum,
   };

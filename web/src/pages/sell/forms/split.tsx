@@ -9,6 +9,7 @@ import { bodyOf } from "../../../draft/requests.ts";
 import { customInput } from "../../../forms/inputs.ts";
 import type { Input, Values } from "../../../forms/model.ts";
 import { readValues } from "../../../forms/read_values.ts";
+import { textOf } from "../../../forms/values.ts";
 import { isProduct } from "../../../ledger/holdings.ts";
 import { TitleName } from "../../../ledger/NameLinks.tsx";
 import { words } from "../../../selling/form_words.ts";
@@ -23,6 +24,9 @@ import { readSplit, splitValues } from "./split_terms.ts";
 const required = (path: string, caption: string, input: Partial<Input>) =>
   customInput(path, caption, { required: true, ...input });
 
+const AnnouncedFee = ({ ppm }: { ppm: number | undefined }) =>
+  ppm ? <p>{words().announcedFee(share(ppm))}</p> : null;
+
 export function splitPart({
   seller,
   stage,
@@ -36,12 +40,22 @@ export function splitPart({
   const say = words();
   // An asset is not listed, so it earns only royalties.
   const hasFee = !title || isProduct(title.id);
+  const withExchange = (values: Values): Values =>
+    listing ? { ...values, exchange: listing[offerPath(seller.rules, "exchange")] } : values;
+  const announcedFee = (values: Values) => {
+    const { exchange } = withExchange(values);
+    return sale.fees.get(textOf(exchange));
+  };
   const inputs = [
     required("exchange", flowWords().exchange, {
       source: { list: () => sale.exchanges },
       when: () => hasFee && !listing,
     }),
-    required("fee", say.fee, { kind: "ppm", hint: say.feeHint, when: () => hasFee }),
+    required("fee", say.fee, {
+      kind: "ppm",
+      hint: say.feeHint,
+      when: (values) => hasFee && announcedFee(values) === undefined,
+    }),
     ...royalties.map(({ id, name, ppm }) =>
       required(id, say.royalty(escaped(name)), { kind: "ppm", hint: say.royaltyHint(share(ppm)) }),
     ),
@@ -70,8 +84,7 @@ export function splitPart({
   const spec = { by: seller.oid, currency, inputs };
   const request = title && unsignedBy(seller, title.id, "split");
   const before = (request && bodyOf(request, "AgreementV2")?.register) || sale.current;
-  const termsOf = (values: Values) =>
-    readSplit(sale, listing ? { ...values, exchange: listing[offerPath(seller.rules, "exchange")] } : values);
+  const termsOf = (values: Values) => readSplit(sale, withExchange(values));
 
   async function read(values: Values) {
     const { terms, errors: termErrors } = termsOf(values);
@@ -94,6 +107,7 @@ export function splitPart({
   const advanced = !hasConfidentialTerms(seller.rules) ? "agreement" : "AgreementV2.register";
   const notes = (values: Values) => [
     agreement && <Banner tone="info">{say.replacesTerms}</Banner>,
+    <AnnouncedFee ppm={announcedFee(values)} />,
     royalties
       .filter((source) => !source.currency)
       .map(({ id }) => <Banner tone="warning">{say.sourceNeedsSplit(<TitleName id={id} />)}</Banner>),

@@ -36,7 +36,7 @@ export function splitValues(
     ...Object.fromEntries(rates),
     ...(hasFee && {
       exchange: fee?.payee ?? sale.exchange,
-      fee: percent(earlier ? fee?.rate_ppm : standard.commission_ppm),
+      fee: percent(fee?.rate_ppm),
     }),
     payees: payees.map(({ party, share_ppm }) => ({ party, share: percent(share_ppm) })),
   };
@@ -44,13 +44,13 @@ export function splitValues(
 
 /** The fee and royalties are shares of the price, and the payees share the rest. `terms` is absent while incomplete. */
 export function readSplit(
-  { royalties }: Sale,
+  { royalties, fees }: Sale,
   values: Values,
 ): { terms?: Shape<"AgreementTerms">; errors: Errors } {
   const { exchange, fee, payees: rows } = values;
   const say = words();
   const errors = new Map<string, string>();
-  const rate_ppm = ppmOf(fee);
+  const rate_ppm = fees.get(textOf(exchange)) ?? ppmOf(fee);
   const items = royalties.map(({ id, ppm }) => {
     if (ppmOf(values[id]) < ppm) errors.set(id, say.royaltyHint(share(ppm)));
     return { product: id, rate_ppm: ppmOf(values[id]) };
@@ -61,7 +61,8 @@ export function readSplit(
     return { party: textOf(party).normalize("NFKC").trim().toUpperCase(), share_ppm: ppmOf(typed) };
   });
   const deducted = items.reduce((sum, item) => sum + item.rate_ppm, rate_ppm);
-  if (deducted > wholePpm) errors.set("fee", say.deductionsTooHigh(share(deducted)));
+  if (deducted > wholePpm)
+    errors.set(fees.has(textOf(exchange)) ? "payees" : "fee", say.deductionsTooHigh(share(deducted)));
   if (payees.length > payeesMax) errors.set("payees", say.tooManyPayees(payeesMax));
   const isComplete =
     !Number.isNaN(deducted) &&
