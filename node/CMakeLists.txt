@@ -3,6 +3,7 @@ circula_proto(node_proto ${protos})
 target_link_libraries(circula_node_proto PUBLIC circula_ledger_proto)
 circula_layer(node LINK circula_ledger circula_consensus circula_node_proto OpenSSL::SSL ${CURL_LIBRARY} Boost::url
               spdlog::spdlog prometheus_core PkgConfig::tomlplusplus Threads::Threads ${utf8proc_LINK_LIBRARIES} ${OPENCC_LIBRARY}
+              ${RE2_LIBRARY}
               ALONE "http_(client|connection|server|stream)" "openapi/[a-z_]+" "pages" "peer_transport.*")
 circula_precompile(circula_node RARELY_HOT)
 # spdlog defines this macro, with which GCC rejects the precompiled fmt. It only affects the visibility of symbols.
