@@ -3,7 +3,7 @@ groups:
   - name: circula-chain
     rules:
       - alert: CirculaNodeDown
-        expr: up{job=~"circula.*", job!~"circula-(host|connector|portal).*"} == 0
+        expr: up{job=~"circula.*", job!~"circula-(host|connector|portal|audit).*"} == 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -325,3 +325,28 @@ groups:
         annotations:
           summary: The HTTPS certificate of {{ $labels.instance }} expires within 14 days
           description: Run `certbot renew` on its host, or replace your own certificate and install the host again.
+
+  # From the file that `circula audit -o FILE.prom` writes.
+  - name: circula-audit
+    rules:
+      - alert: CirculaAuditFindings
+        expr: circula_audit_findings > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The audit at {{ $labels.instance }} has findings
+          description: Read audit.html in its home. The alert lasts until an audit from genesis has no findings.
+
+      - alert: CirculaAuditIncomplete
+        expr: circula_audit_complete == 0
+        labels: {severity: warning}
+        annotations:
+          summary: The audit at {{ $labels.instance }} could not classify turnover, write its report or send its notice
+          description: Run `journalctl -u circula-audit` on its host.
+
+      - alert: CirculaAuditLate
+        expr: time() - circula_audit_last_run_seconds > 36 * 3600 or (up{job="circula-audit"} unless on (job, instance) circula_audit_last_run_seconds)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The host {{ $labels.instance }} reports no audit in the last 36 hours
+          description: Run `journalctl -u circula-audit` on it.

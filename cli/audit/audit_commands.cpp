@@ -2,16 +2,21 @@
 #include <boost/json.hpp>
 #include <chrono>
 #include <filesystem>
+#include <ranges>
 
+#include "cli/audit/audit_notice.h"
 #include "cli/audit/audit_text.h"
 #include "cli/audit/node_chain.h"
 #include "cli/audit/trusted_chain.h"
-#include "cli/documents/asked_document.h"
+#include "cli/audit/turnover_page.h"
+#include "cli/audit/turnover_question.h"
+#include "cli/audit/turnover_text.h"
 #include "cli/documents/document.h"
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
 #include "client/files/local_file.h"
 #include "client/proofs/current_checkpoint.h"
+#include "client/text/amount.h"
 #include "client/text/language.h"
 #include "crypto/checkpoint.h"
 #include "crypto/note.h"
@@ -113,8 +118,20 @@ Result<Audit> audit_running(Shell& shell, const Arguments& arguments, const std:
   return Audit{std::move(*report)};
 }
 
+std::string link_target(const std::string& path) {
+  std::error_code absent;
+  return std::filesystem::is_symlink(path, absent) ? std::filesystem::weakly_canonical(path, absent).string()
+                                                   : path;
+}
+
 Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& arguments) {
   ledger::AuditOptions options;
+  CIRCULA_TRY(options.turnover, turnover_question(shell, arguments));
+  options.progress = [&shell, done = std::uint64_t{0}](std::uint64_t height) mutable {
+    constexpr std::uint64_t kEvery = 10'000;
+    if (height / kEvery != std::exchange(done, height) / kEvery)
+      shell.terminal().note(tr("block {}", height));
+  };
   options.on_no_scratch = [&shell](const std::string& directory) {
     shell.terminal().note(
         tr("Cannot create temporary files in {}, so the audit keeps the whole state in memory. Set TMPDIR to "
@@ -133,10 +150,12 @@ Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& argume
     options.known = *known;
   }
   if (!arguments.has("continue")) return options;
+  CIRCULA_TRY(options.news_above_hundredths,
+              parse_amount(arguments.text("notify-above", "100000"), "CNY", true));
   const std::string& path = options.point_file = arguments.text("continue");
+  options.next_point_file = link_target(path) + ".next";
+  CIRCULA_TRY(check_writable(options.next_point_file));  // found now, not after hours
   if (!exists(path)) {
-    // Found now, not after hours.
-    CIRCULA_TRY(check_writable(path));
     shell.terminal().note(
         tr("{} does not exist yet. This audit starts from genesis and saves its position there.", path));
   }
@@ -153,51 +172,158 @@ void add_scope(boost::json::object& json, const Audit& audit) {
                           "entries", "records", "signatures", "effects",  "roots_compared"};
 }
 
-Result<int> audit(Shell& shell, const Arguments& arguments) {
+bool is_report_file(std::string_view path) {
+  return path.ends_with(".html") || path.ends_with(".csv") || path.ends_with(".prom");
+}
+
+Result<void> check_usage(Shell& shell, const Arguments& arguments) {
   CIRCULA_TRY(at_most_one(arguments, {"FILE", "--dir"}));
-  CIRCULA_TRY(auto options, audit_options(shell, arguments));
-  std::uint64_t blocks_done = 0;
-  options.progress = [&](std::uint64_t height) {
-    constexpr std::uint64_t kEvery = 10'000;
-    if (height / kEvery != blocks_done / kEvery) shell.terminal().note(tr("block {}", height));
-    blocks_done = height;
-  };
+  CIRCULA_TRY(at_most_one(arguments, {"--at", "--continue"}));
+  for (const char* name : {"notify", "notify-above"}) {
+    if (arguments.has(name) && !arguments.has("continue"))
+      return error(Code::E_USAGE,
+                   UserMessage("--{} requires --continue FILE, which records what is new", name));
+  }
+  const std::vector<std::string> files = arguments.list("output");
+  if (std::ranges::contains(files, "")) return error(Code::E_USAGE, UserMessage("{} is empty", "--output"));
+  if (std::ranges::count(files, false, is_report_file) > 1)
+    return error(Code::E_USAGE, "only one -o FILE may have an ending other than .html, .csv or .prom");
+  for (const std::string& file : files) {
+    CIRCULA_TRY(is_report_file(file) ? check_writable(file) : shell.terminal().set_output_file(file));
+  }
+  return {};
+}
+
+// A regional regulator learns how many findings there are, but not whom they concern.
+void keep_regional(ledger::AuditReport& report) {
+  const std::uint64_t count = report.findings.count();
+  report.findings = {};
+  report.findings.append(ledger::AuditList{count, {}});
+  report.earlier.kept.clear();
+  report.guarantees.legacy = {};
+  report.names.clear();
+}
+
+Result<std::string> report_page(Shell& shell, const ledger::AuditReport& report) {
+  if (report.checkpoint_size == 0)
+    return error(Code::E_FINDINGS, UserMessage("cannot write the audit report: {}", kOneNodesWord));
+  if (report.checkpoint.empty())
+    return error(report.good() ? Code::E_NOTHING : Code::E_FINDINGS,
+                 "cannot write the audit report: no block after the saved audit is final; try again later, "
+                 "or omit --continue");
+  const LanguageScope language(shell.language());
+  boost::json::object json = boost::json::parse(ledger::audit_json(report)).as_object();
+  json.at("height") = report.checkpoint_height;  // for the headline, which must match the checkpoint
+  if (report.turnover) json["page"] = turnover_page(*report.turnover);
+  return audit_document(shell, report.checkpoint, json);
+}
+
+Result<void> save_output(Shell& shell, const std::string& file, std::string_view content) {
+  CIRCULA_TRY(write_text(file, content));
+  if (!shell.json()) shell.terminal().note(tr("Saved {}", file));
+  return {};
+}
+
+// The answer, the report and the list of sales.
+Result<void> write_results(Shell& shell, const Arguments& arguments, const Audit& done,
+                           std::uint64_t took_ms) {
+  const ledger::AuditReport& report = done.report;
+  std::string text = audit_text(shell.terminal(), report, done.genesis_path, took_ms);
+  if (report.turnover) text += turnover_text(*report.turnover);
+  boost::json::value json = boost::json::parse(ledger::audit_json(report));
+  add_finding_messages(json);
+  add_scope(json.as_object(), done);
+  shell.answer("audit", json.as_object(), text);
+  CIRCULA_TRY(shell.terminal().finish());
+  for (const std::string& file : arguments.list("output")) {
+    if (file.ends_with(".csv") && report.turnover) {
+      CIRCULA_TRY(save_output(shell, file, ledger::turnover_csv(*report.turnover)));
+    }
+  }
+  for (const std::string& file : arguments.list("output")) {
+    if (!file.ends_with(".html")) continue;
+    CIRCULA_TRY(const auto page, report_page(shell, report));
+    CIRCULA_TRY(save_output(shell, file, page));
+  }
+  return {};
+}
+
+Result<void> notify(Shell& shell, const Arguments& arguments, const ledger::AuditReport& report,
+                    const Result<void>& outcome) {
+  const LanguageScope language(shell.language());
+  std::string text = news_text(report);
+  if (!outcome) text.insert(0, tr("The audit could not be completed: {}\n", outcome.error().detail));
+  return text.empty() || !arguments.has("notify") ? Result<void>()
+                                                  : send_notice(arguments.text("notify"), text);
+}
+
+Result<Audit> run_audit(Shell& shell, const Arguments& arguments, const std::string& place) {
+  CIRCULA_TRY(const auto options, audit_options(shell, arguments));
+  CIRCULA_TRY(auto done, arguments.has("dir")    ? audit_stored(shell, arguments, place, options)
+                         : arguments.has("FILE") ? audit_exported(shell, arguments, place, options)
+                                                 : audit_running(shell, arguments, place, options));
+  ledger::AuditReport& report = done.report;
+  if (report.has_restarted)
+    shell.terminal().note(
+        tr("{} was saved by an older release, so this audit started from genesis.", options.point_file));
+  for (const std::string& oid : options.turnover.affiliates | std::views::join) {
+    if (report.turnover && !report.turnover->groups.contains(oid))
+      shell.terminal().complain(
+          tr("warning: {} in the list of affiliates is not a member, but still links its groups\n", oid));
+  }
+  if (arguments.has("for")) keep_regional(report);
+  return done;
+}
+
+Result<void> keep_position(Shell& shell, const std::string& path) {
+  std::error_code failure;
+  std::filesystem::rename(link_target(path) + ".next", link_target(path), failure);
+  if (failure)
+    return error(Code::E_FILE,
+                 UserMessage("{}: {}", UserMessage("cannot write {}", path), failure.message()));
+  if (!shell.json()) shell.terminal().note(tr("To resume from here next time, use --continue {}", path));
+  return {};
+}
+
+// The position advances only after the notice is sent, so news can be repeated but not lost.
+Result<int> audit(Shell& shell, const Arguments& arguments) {
   const std::string place = arguments.text("dir", arguments.text("FILE", "the node's chain"));
   const auto began = std::chrono::steady_clock::now();
-  CIRCULA_TRY(const auto done, arguments.has("dir")    ? audit_stored(shell, arguments, place, options)
-                               : arguments.has("FILE") ? audit_exported(shell, arguments, place, options)
-                                                       : audit_running(shell, arguments, place, options));
-  const ledger::AuditReport& report = done.report;
+  const auto usage = check_usage(shell, arguments);
+  const auto done = usage ? run_audit(shell, arguments, place) : usage.error();
+  if (!done) {
+    const auto sent = notify(shell, arguments, {}, done.error());
+    if (sent) return done.error();
+    return error(done.error().code, done.error().detail.followed_by(sent.error().detail));
+  }
+  const ledger::AuditReport& report = done->report;
   const auto took =
-      std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began).count();
-  std::string text =
-      audit_text(shell.terminal(), report, done.genesis_path, static_cast<std::uint64_t>(took));
-  if (report.is_saved) text += tr("  To resume from here next time, use --continue {}\n", options.point_file);
-  boost::json::value json = boost::json::parse(ledger::audit_json(report));
-  if (wants_document(shell, arguments)) {
-    if (report.checkpoint_size == 0)
-      return error(Code::E_FINDINGS, UserMessage("cannot write the audit report: {}", kOneNodesWord));
-    if (report.checkpoint.empty()) {
-      shell.terminal().note(text);
-      return error(report.good() ? Code::E_NOTHING : Code::E_FINDINGS,
-                   "cannot write the audit report: no block after the saved audit is final; try again later, "
-                   "or omit --continue");
-    }
-    json.at("height") = report.checkpoint_height;  // for the headline, which must match the checkpoint
-    CIRCULA_TRY(auto page, audit_document(shell, report.checkpoint, boost::json::serialize(json)));
-    shell.terminal().print(page);
-    shell.terminal().note(text);
-  } else {
-    add_finding_messages(json);
-    add_scope(json.as_object(), done);
-    shell.answer("audit", json.as_object(), text);
+      std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() - began);
+  const auto written = write_results(shell, arguments, *done, static_cast<std::uint64_t>(took.count()));
+  Result<void> outcome = written;
+  if (outcome && report.turnover_error) {
+    const Error& cause = *report.turnover_error;
+    outcome = error(cause.code, UserMessage("turnover was not classified: {}", cause.detail));
   }
-  if (!report.good()) {
-    return error(Code::E_FINDINGS, UserMessage("audit findings in {}: {}", place, report.findings.count()));
+  if (outcome && is_one_nodes_word(report))
+    outcome = error(Code::E_FINDINGS, UserMessage("{}: {}", place, std::string(kOneNodesWord)));
+  auto sent = notify(shell, arguments, report, outcome);
+  // Without a notice, only the written results carry the news.
+  if (sent && report.is_saved && (written || arguments.has("notify")))
+    sent = keep_position(shell, arguments.text("continue"));
+  std::error_code kept;
+  if (report.is_saved) std::filesystem::remove(link_target(arguments.text("continue")) + ".next", kept);
+  for (const std::string& file : arguments.list("output")) {
+    if (!file.ends_with(".prom")) continue;
+    CIRCULA_TRY(save_output(shell, file, audit_metrics(report, outcome && sent)));
   }
-  if (is_one_nodes_word(report))
-    return error(Code::E_FINDINGS, UserMessage("{}: {}", place, std::string(kOneNodesWord)));
-  return 0;
+  CIRCULA_TRY(sent);
+  if (report.good()) {
+    CIRCULA_TRY(outcome);
+    return 0;
+  }
+  const UserMessage found("audit findings in {}: {}", place, report.findings.count());
+  return error(Code::E_FINDINGS, outcome ? found : found.followed_by(outcome.error().detail));
 }
 
 Result<int> export_chain(Shell& shell, const Arguments& arguments) {
@@ -224,6 +350,17 @@ constexpr Option kAuditOptions[] = {
      "DIR or its parent)"},
     {"--checkpoint", "FILE",
      "Require the chain to extend this checkpoint, or the one in an earlier audit report"},
+    {"--from", "MONTH", "Classify turnover from this month (default: 12 months in all)"},
+    {"--to", "MONTH", "Classify turnover up to and including this month (default: that of the last block)"},
+    {"--at", "SIZE", "Classify turnover as if the log had ended after SIZE entries"},
+    {"--affiliates", "FILE",
+     "Treat the organisations under each label as one group (columns: group, organisation)"},
+    {"--for", "ORG", "Keep only the sales that this regulator covers"},
+    {"--notify", "PROGRAM", "Pass any news, or a failure of the audit, to PROGRAM on its standard input"},
+    {"--notify-above", "AMOUNT", "Report a class that has risen by at least AMOUNT (default: 100,000.00)"},
+    {"-o,--output", "FILE",
+     "Write a report (.html), the sales (.csv), metrics (.prom) or the usual output; repeatable",
+     Take::kList},
 };
 constexpr Option kExportOptions[] = {
     {"--dir", "DIR", "Read the chain from a stopped node's directory", Take::kValue, true},
@@ -232,7 +369,7 @@ constexpr Option kExportOptions[] = {
 };
 
 const Command kAuditCommands[] = {
-    {"audit", "Re-execute a chain and compare every root hash", kAuditOptions, &audit,
+    {"audit", "Re-execute a chain, compare every root hash, and classify turnover", kAuditOptions, &audit,
      "--continue last.audit",
      "Exits with 0 if there are no findings. Exits with 8 if there are findings, if no block is final, or if "
      "there is nothing to audit. Only national regulators, auditors and node operators can download the "

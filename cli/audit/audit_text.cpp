@@ -74,10 +74,6 @@ std::string guarantees_text(const Terminal& terminal, const ledger::AuditReport&
   const auto notice = [&](const std::string& sentence) {
     return terminal.attention() + " " + sentence_rows(sentence, {2, 4, terminal.width()}) + "\n";
   };
-  if (!report.guarantees.checked)
-    return notice(
-        tr("The guarantees were not checked, because the saved audit lacks their history. Audit from genesis "
-           "by giving --continue a new file name."));
   const ledger::AuditList& legacy = report.guarantees.legacy;
   if (legacy.count == 0) return {};
   std::string text;
@@ -116,6 +112,10 @@ std::string counts_text(const ledger::AuditReport& report) {
 }
 
 }  // namespace
+
+std::string finding_sentence(const ledger::AuditFinding& finding, const ledger::AuditReport& report) {
+  return shown_sentence(with_names(observation_text(finding), report));
+}
 
 bool is_one_nodes_word(const ledger::AuditReport& report) {
   return report.good() && report.checkpoint_size == 0 && report.height > 0;

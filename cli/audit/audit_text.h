@@ -18,6 +18,10 @@ inline constexpr std::string_view kOneNodesWord =
 // The position of the final checkpoint, for the heading. Absent if this run did not pass one.
 [[nodiscard]] std::optional<ProvenAnswer> audited_checkpoint(const ledger::AuditReport& report);
 
+// A finding or observation in one line, with the names of organisations.
+[[nodiscard]] std::string finding_sentence(const ledger::AuditFinding& finding,
+                                           const ledger::AuditReport& report);
+
 // `genesis_path` may be empty.
 [[nodiscard]] std::string audit_text(const Terminal& terminal, const ledger::AuditReport& report,
                                      const std::string& genesis_path, std::uint64_t took_ms);

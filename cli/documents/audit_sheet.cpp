@@ -34,6 +34,29 @@ json::array finding_list(const json::object& report, std::string_view list, std:
   return rows;
 }
 
+// The value, forced into the form of `shape`. Every name is then present, so the template never falls back to an
+// enclosing list, with which a small report could produce a huge page.
+json::value shaped(const json::value* value, const json::value& shape) {
+  if (shape.is_bool()) return value != nullptr && *value == true;
+  if (shape.is_string())
+    return json::string(value != nullptr && value->is_string() ? ledger::visible_text(value->get_string())
+                                                               : "");
+  if (shape.is_array()) {
+    json::array items;
+    if (value == nullptr || !value->is_array()) return items;
+    for (const json::value& item : value->get_array()) {
+      if (item.is_object() && item.get_object().size() == shape.at(0).get_object().size())
+        items.push_back(shaped(&item, shape.at(0)));
+    }
+    return items;
+  }
+  json::object members;
+  for (const auto& [name, member] : shape.get_object())
+    members[name] = shaped(
+        value != nullptr && value->is_object() ? value->get_object().if_contains(name) : nullptr, member);
+  return members;
+}
+
 }  // namespace
 
 Result<json::object> read_audit_report(std::string_view text) {
@@ -65,6 +88,16 @@ Sheet audit_sheet(const json::object& report) {
     values[list] = std::move(rows);
   }
   return Sheet{"audit", std::move(values)};
+}
+
+Sheet turnover_sheet(const json::object& report, Language language) {
+  Sheet audit = audit_sheet(report);
+  audit.values[language_name(language)] = true;
+  json::object values =
+      shaped(report.if_contains("page"), json::parse(document_file("turnover.json"))).get_object();
+  values["good"] = audit.values.at("good") == true && text_in(report, "earlier_findings") == "0";
+  values["audit"] = filled("audit.html", audit.values);
+  return Sheet{"turnover", std::move(values)};
 }
 
 }  // namespace circula::cli

@@ -23,7 +23,7 @@ namespace json = boost::json;
 constexpr std::string_view kPartsBegin = "<template id=\"proofs\">\ncircula-document-";
 constexpr std::string_view kProof = "proof ", kDetails = "details ", kCheckpoint = "checkpoint ",
                            kReport = "report ";
-constexpr std::string_view kDocumentVersions = "12345";
+constexpr std::string_view kDocumentVersions = "123456";
 constexpr std::size_t kProofsMax = 100;
 
 // The words before the line end, which are taken from `text`.
@@ -214,6 +214,7 @@ std::optional<DocumentParts> read_document(std::string_view page) {
   parts.report = take_part(rest, kReport).value_or("");
   auto details = take_part(rest, kDetails);
   if (!details || parts.proofs.empty() == parts.report.empty()) return std::nullopt;
+  if (parts.version == kTurnoverVersion && parts.report.empty()) return std::nullopt;
   parts.details = std::move(*details);
   return parts;
 }
@@ -266,16 +267,18 @@ Result<std::string> document_page(const DocumentParts& parts, const VerifiedPart
       parts.version.value_or(std::ranges::all_of(verified.proofs, fits_version_1) ? 1U : 2U);
   const Beside beside{verified.details, parts.language, version};
   CIRCULA_TRY(auto sheets, proof_sheets(verified, beside));
-  if (verified.checkpoint)
-    sheets.push_back(part_values(audit_sheet(read_audit_report(parts.report).value()),
-                                 final_ms(*verified.checkpoint), verified.checkpoint->checkpoint,
-                                 parts.language));
+  if (verified.checkpoint) {
+    const json::object report = read_audit_report(parts.report).value();
+    sheets.push_back(part_values(
+        version == kTurnoverVersion ? turnover_sheet(report, parts.language) : audit_sheet(report),
+        final_ms(*verified.checkpoint), verified.checkpoint->checkpoint, parts.language));
+  }
   for (const std::string& proof : parts.proofs)
     proofs.push_back(json::string(crypto::to_base64(crypto::as_bytes(proof))));
   const json::object& first = sheets.front().get_object();
   json::object values{
       {"title", first.at("title")},          {"date", first.at("date")},
-      {"version", std::to_string(version)},  {"version_1", version == 1},
+      {"version", std::to_string(version)},  {"version_1", version == 1 || version == kTurnoverVersion},
       {"style", document_file("style.css")}, {"details", crypto::to_base64(crypto::as_bytes(parts.details))}};
   add_language(values, parts.language);
   if (!parts.report.empty())
@@ -315,12 +318,22 @@ Result<std::string> title_extract(Shell& shell, std::vector<std::string> proofs)
   return error(Code::E_LIMIT, "the title's history is too long for one document; use --json");
 }
 
-Result<std::string> audit_document(Shell& shell, std::string checkpoint, std::string report) {
+Result<std::string> audit_document(Shell& shell, std::string checkpoint, const json::object& report) {
   CIRCULA_TRY(const auto policy, chosen_policy(shell));
-  const DocumentParts parts{shell.language(), {}, {}, std::move(checkpoint), std::move(report)};
-  const VerifiedParts verified = verify_parts(parts, policy);
-  CIRCULA_TRY(verified.verdict.result());
-  return document_page(parts, verified);
+  const DocumentParts parts{shell.language(),
+                            {},
+                            {},
+                            std::move(checkpoint),
+                            json::serialize(report),
+                            report.contains("page") ? kTurnoverVersion : 1};
+  if (read_audit_report(parts.report)) {
+    const VerifiedParts verified = verify_parts(parts, policy);
+    CIRCULA_TRY(verified.verdict.result());
+    CIRCULA_TRY(auto page, document_page(parts, verified));
+    if (page.size() <= kDocumentBytesMax) return page;
+  }
+  return error(Code::E_LIMIT,
+               "the report is too large for one document; use --for, a shorter period, or -o FILE.csv");
 }
 
 ChangedPassage first_change(std::string_view page, std::string_view made) {

@@ -26,6 +26,7 @@ inline constexpr std::size_t kDocumentBytesMax = std::size_t{128} * 1024 * 1024;
 inline constexpr unsigned kAssetReportVersion = 3;
 inline constexpr unsigned kOperationReportVersion = 4;
 inline constexpr unsigned kTitleExtractVersion = 5;
+inline constexpr unsigned kTurnoverVersion = 6;  // of an audit report
 
 // What is inside a document.
 struct DocumentParts {
@@ -67,8 +68,9 @@ struct VerifiedParts {
 // E_LIMIT if it would be too large to verify.
 [[nodiscard]] Result<std::string> title_extract(Shell& shell, std::vector<std::string> proofs);
 
-// Of an audit that ended at a final checkpoint.
-[[nodiscard]] Result<std::string> audit_document(Shell& shell, std::string checkpoint, std::string report);
+// Of an audit that ended at a final checkpoint. E_LIMIT if it would be too large to verify.
+[[nodiscard]] Result<std::string> audit_document(Shell& shell, std::string checkpoint,
+                                                 const boost::json::object& report);
 
 // What a page says first that differs from the page that its proofs give: both passages. REQUIRES two pages that differ.
 struct ChangedPassage {

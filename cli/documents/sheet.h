@@ -35,6 +35,8 @@ struct Beside {
 [[nodiscard]] Result<Sheet> sheet_for(const ledger::BundleVerdict& verdict, const Beside& beside);
 // Of `circula audit --json`: the word of whoever made it.
 [[nodiscard]] Sheet audit_sheet(const boost::json::object& report);
+// The same after the pages on turnover, whose values are in the report's `page`.
+[[nodiscard]] Sheet turnover_sheet(const boost::json::object& report, Language language);
 [[nodiscard]] Sheet record_sheet(const ledger::ReceiptVerdict& verdict, const Beside& beside);
 
 // The events of a statement. A bundle proves which lie in its period, and not when in it: they have the time kInPeriod, and

@@ -123,10 +123,12 @@ Result<std::string> market_text(Names& names, const boost::json::object& report)
   text += counts_section(tr("Listings by exchange"), object_at(report, "listed"),
                          [&names](const std::string& oid) { return names.display(oid); });
   text += counts_section(tr("Contracts"), object_at(report, "contracts"), term);
-  CIRCULA_TRY(const auto settled, currency_totals_text(report, "settled_minor"));
+  CIRCULA_TRY(const auto paid, currency_totals_text(report, "paid_minor"));
+  CIRCULA_TRY(const auto reported, currency_totals_text(report, "reported_minor"));
   CIRCULA_TRY(const auto refunded, currency_totals_text(report, "refunded_minor"));
   text += market_section(tr("Trades"), {{tr("Number of sales"), std::to_string(number_at(report, "trades"))},
-                                        {tr("Gross sales"), settled},
+                                        {tr("Paid sales"), paid},
+                                        {tr("Reported sales"), reported},
                                         {tr("Amount refunded"), refunded}});
   std::vector<std::vector<std::string>> income;
   const boost::json::value* by_role = report.if_contains("income_minor");
@@ -135,7 +137,10 @@ Result<std::string> market_text(Names& names, const boost::json::object& report)
     CIRCULA_TRY(const auto totals, currency_totals_text(by_role->get_object(), row.key()));
     income.push_back({term(row.key()), totals});
   }
-  text += market_section(tr("Income by role"), std::move(income));
+  // The ledger keeps one total for each payee, which would add paid and reported amounts.
+  text += reported == term_text("none")
+              ? market_section(tr("Income by role"), std::move(income))
+              : tr("\nIncome by role includes reported sales, so it appears only with --json.\n");
   std::size_t omitted = 0;
   for (const auto& row : object_at(report, "venues")) {
     CIRCULA_TRY(const auto section, venue_section(names, row.key(), object_in(row.value())));

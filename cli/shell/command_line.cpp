@@ -192,7 +192,7 @@ void add_options(CLI::App& app, std::span<const Option> options, std::deque<Slot
       if (is_positional(option)) {
         slot.parsed->expected(option.required ? 1 : 0, -1);
       } else {
-        slot.parsed->delimiter(',')
+        slot.parsed->delimiter(long_name(option) == "--output" ? '\0' : ',')
             ->expected(1)
             ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)
             ->allow_extra_args(false);

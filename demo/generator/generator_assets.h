@@ -104,6 +104,10 @@ const GeneratedOrganisation& admit_newcomer(GeneratorYearPlan& year, ledger::pro
                                             const Bilingual& business,
                                             const ledger::proto::OrgProfile& profile,
                                             const GeneratedOrganisation* parent = nullptr);
+// Admits a merchant with all its keys. It has no kind in `world`, so no deal is drawn for it. `number` is from 0.
+const GeneratedOrganisation& admit_bystander(GeneratorYearPlan& year, const GeneratedOrganisation& exchange,
+                                             std::size_t number, const Bilingual& business,
+                                             const std::string& region);
 [[nodiscard]] ledger::proto::Rights transfer_body(const RightName& right, const std::string& from,
                                                   const std::string& to, std::uint32_t ppm);
 // Who holds most of a right, and the keys of all its holders, the largest one's first.

@@ -17,6 +17,7 @@
 #include "demo/generator/generator_metering.h"
 #include "demo/generator/generator_operation.h"
 #include "demo/generator/generator_pledges.h"
+#include "demo/generator/generator_ring.h"
 #include "demo/generator/generator_security.h"
 #include "demo/generator/generator_sharing.h"
 #include "demo/generator/generator_tasks.h"
@@ -99,6 +100,7 @@ proto::Org admission_body(const GeneratorYearPlan& year, const GeneratedOrganisa
   entry.set_oid(trader.oid);
   for (const proto::OrgKind kind : trader.kinds) entry.add_kinds(kind);
   entry.mutable_profile()->set_name(trader.name);
+  entry.mutable_profile()->set_region(trader.region);
   entry.set_first_key(std::string(trader.officer().public_key().text()));
   entry.set_possession(std::string(
       trader.officer().sign(ledger::possession_statement(year.diary.chain_id(), trader.oid)).text()));
@@ -126,7 +128,6 @@ void admit(GeneratorYearPlan& year, const GeneratedOrganisation& exchange,
     if (tries && at == 1)
       diary.write(2, key, {&trader.officer()}, Code::E_KEY_REUSED, "a key registered twice");
   }
-  add_gateways(year, trader);
 }
 
 // Activity of the k-th exchange: 1 / (k + 1)^1.05, in millionths.
@@ -164,6 +165,7 @@ void plan_traders(GeneratorYearPlan& year) {
       year.world.push_back(seeded_trader(year.seed, year.language, at + 1, kind));
       year.world.back().admitted_by = exchange->oid;
       admit(year, *exchange, year.world.back());
+      add_gateways(year, year.world.back());
     });
   }
   year.truth.counts["traders"] = traders;
@@ -204,6 +206,21 @@ const GeneratedOrganisation& admit_newcomer(GeneratorYearPlan& year, proto::OrgK
   }
   year.diary.write(1, body, signers);
   return newcomer;
+}
+
+const GeneratedOrganisation& admit_bystander(GeneratorYearPlan& year, const GeneratedOrganisation& exchange,
+                                             std::size_t number, const Bilingual& business,
+                                             const std::string& region) {
+  constexpr std::size_t kNewcomersMax = 20;
+  number += year.truth.counts["traders"] + kNewcomersMax + 1;
+  GeneratedOrganisation& member =
+      year.world.emplace_back(seeded_trader(year.seed, year.language, number, proto::ORG_KIND_MERCHANT));
+  member.name = fictional_name(year.language, number, business);
+  member.region = region;
+  member.admitted_by = exchange.oid;
+  admit(year, exchange, member);
+  member.kinds.clear();
+  return member;
 }
 
 std::uint64_t GeneratorYearPlan::scaled(std::uint64_t count) const {
@@ -260,6 +277,7 @@ ledger::Result<GeneratedYear> generate_year(const GeneratorPlan& plan, Generated
   if (has_feature(plan.rules, ledger::Feature::kSecurityGates)) plan_security(year);
   if (has_feature(plan.rules, ledger::Feature::kClearing)) plan_clearing(year);
   if (has_feature(plan.rules, ledger::Feature::kPledges)) plan_pledges(year);
+  if (has_feature(plan.rules, ledger::Feature::kStandingOffers)) plan_ring(year);
   year.at_day(kGeneratedLastDay, [&year] { move_clock(year); });
   while (!year.actions.empty()) {
     const auto next = year.actions.begin();

@@ -1,5 +1,5 @@
-// Deals in a generated data set that break no rule and that an audit must point at: rings of sellers who buy
-// from one another, and deals cut to stay below the approval limit.
+// Deals in a generated data set that break no rule and that an audit shows: sellers who buy from one
+// another among their other trade, and deals cut to stay below the approval limit.
 #pragma once
 
 #include "demo/generator/generator_trade.h"

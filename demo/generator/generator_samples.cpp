@@ -148,6 +148,10 @@ const std::map<std::string_view, std::vector<SampleField>>& sample_tables() {
            "52.4,38.0,44.7,29.5,61.3"},
           {{"Containers", "提箱量"}, "integer", {"Containers collected", "当日提走的集装箱数"},
            "4120,2315,1860,1244,761"}}},
+      {"Wholesale price index", {
+          kDayField,
+          {{"Index", "指数"}, "number", {"100 on 1 January 2022", "2022年1月1日为100"},
+           "103.2,103.0,103.5,104.1,103.8"}}},
       {"Grid load curves", {
           kSubstationField, kMinuteField,
           {{"Active power", "有功功率"}, "number", {"Megawatts", "单位：兆瓦"}, "186.4,62.8,74.1,38.5,11.2"},

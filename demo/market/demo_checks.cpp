@@ -13,6 +13,7 @@
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "demo/generator/generator_diary.h"
+#include "demo/generator/generator_ring.h"
 #include "ledger/format/envelope.h"
 #include "ledger/members/clock.pb.h"
 #include "ledger/values/object_id.h"
@@ -191,6 +192,21 @@ void check_pattern(DemoSubject& demo, const boost::json::object& audit, const ch
   });
   demo.report.compare({"hidden deals in a pattern that the audit points at: " + std::string(pattern), label},
                       std::to_string(found), std::to_string(hidden.size()));
+}
+
+void check_ring(DemoSubject& demo, const boost::json::value& audit) {
+  const std::vector<std::string> members = demo.truth.hidden("ring_members");
+  std::size_t found = 0;
+  boost::system::error_code absent;
+  if (const auto* sellers = audit.find_pointer("/turnover/sellers", absent)) {
+    for (const boost::json::value& row : sellers->as_array()) {
+      found += std::ranges::contains(members, std::string(row.at("seller").as_string())) &&
+               row.at("circular_minor").as_string() == std::to_string(kRingReturnsMinor);
+    }
+  }
+  demo.report.compare({"hidden deals in a pattern that the audit points at: " + std::string("ring"),
+                       tr("Audit detects the planted circular trades")},
+                      std::to_string(found), std::to_string(members.size()));
 }
 
 }  // namespace
@@ -391,7 +407,7 @@ void check_audit(DemoSubject& demo) {
       fmt::format("blocks {}, entries {}, signatures {}, effects {}, roots_compared {}, findings {}",
                   text_at(audit, "blocks"), text_at(audit, "entries"), text_at(audit, "signatures"),
                   text_at(audit, "effects"), text_at(audit, "roots_compared"), text_at(audit, "findings")));
-  check_pattern(demo, audit, "ring", tr("Audit detects the planted circular trades"));
+  check_ring(demo, value);
   check_pattern(demo, audit, "split", tr("Audit detects the planted split deals"));
 }
 

@@ -12,10 +12,13 @@
 #include "ledger/audit/audit_ahead.h"
 #include "ledger/audit/audit_checkpoint.h"
 #include "ledger/audit/audit_memory.h"
+#include "ledger/audit/audit_news.h"
 #include "ledger/audit/audit_point.h"
 #include "ledger/audit/audit_stored.h"
+#include "ledger/audit/pledge_patterns.h"
 #include "ledger/audit/rule_stage.h"
 #include "ledger/audit/saved_state.h"
+#include "ledger/audit/turnover_facts.h"
 #include "ledger/format/block.h"
 #include "ledger/format/canonical.h"
 #include "ledger/format/membership.h"
@@ -87,6 +90,8 @@ class ChainAudit {
     }
     configuration_ = configuration_before_ = genesis->configuration();
     rules_ = audit_rules();
+    turnover_ = add_rule<TurnoverFacts>();
+    pledges_ = add_rule<PledgePatterns>();
     checkpoints_.emplace(source_.final_note, options_.known, report_);
     const TreeSpill spill{&tree_rows_, options_.limits.part_rows, options_.limits.batch_bytes};
     stored_.emplace(source_, report_, spill);
@@ -101,24 +106,31 @@ class ChainAudit {
     return report_.continued_from == 0 ? enqueue({}) : go_on();
   }
 
+  template <class Rule>
+  Rule* add_rule() {
+    return static_cast<Rule*>(rules_.emplace_back(std::make_unique<Rule>()).get());
+  }
+
   // Everything that the next audit needs; in the same order for both ways.
   void remember(AuditMemory& memory, proto::IndexedBlock& last) {
     memory(report_.continued_from, last, configuration_, configuration_before_, report_.checkpoint_size,
-           report_.earlier, stored_->index());
+           report_.earlier, stored_->index(), news_);
     for (const auto& rule : rules_) {
       if (rule->memory_name().empty()) rule->remember(memory);
     }
   }
 
-  // This layout is released. New rules extend it through remember_named().
-  static constexpr std::uint64_t kMemoryVersion = 2;
+  // New rules extend this layout through remember_named().
+  static constexpr std::uint64_t kMemoryVersion = 3;
+  // Of releases up to 0.5.0. Such an audit kept no sales, so the next one starts from genesis.
+  static constexpr std::uint64_t kMemoryWithoutSales = 2;
 
   Result<void> restore(ByteView point) {
     AuditMemory memory(point, &tables_);
     std::uint64_t version = 0;
     Digest chain_id{};
     memory(version, chain_id);
-    if (version != kMemoryVersion)
+    if (version != kMemoryVersion && version != kMemoryWithoutSales)
       return error(Code::E_FORMAT_VERSION,
                    "the earlier audit was run by a different version; audit again from genesis");
     if (chain_id != report_.chain_id)
@@ -126,6 +138,13 @@ class ChainAudit {
                    UserMessage("the earlier audit was of chain {}, but this is chain {}",
                                crypto::to_hex(chain_id.view()), crypto::to_hex(report_.chain_id.view())));
     proto::IndexedBlock last, first;
+    if (version == kMemoryWithoutSales) {
+      auto& [height, hash] = passes_.emplace();
+      memory(height, last);
+      hash = last.block_hash();
+      report_.has_restarted = true;
+      return memory.good() ? Result<void>() : error(Code::E_FILE, "the earlier audit cannot be read");
+    }
     remember(memory, last);
     CIRCULA_TRY(const ByteView guarantees, restore_state(memory, state_));
     if (!remember_named(rules_, memory) || !guarantees_.restore(guarantees, tables_))
@@ -147,15 +166,18 @@ class ChainAudit {
         last && *last ? decode_block(**last, report_.chain_id) : Result<Block>(error(Code::E_NOT_FOUND, ""));
     is_broken_ = !decoded || decoded->frame.hash != here.block_hash;
     if (is_broken_) {
-      report_.findings.add(
-          "I37", here.height,
-          fmt::format(
-              "block {} of the earlier audit is not in the chain: the chain was truncated or rewritten",
-              here.height));
+      find_rewritten(here.height);
     } else {
       stored_->begin_behind(*ledger_);
     }
     return {};
+  }
+
+  void find_rewritten(std::uint64_t height) {
+    report_.findings.add(
+        "I37", height,
+        fmt::format("block {} of the earlier audit is not in the chain: the chain was truncated or rewritten",
+                    height));
   }
 
   // REQUIRES: the ledger is flushed, and nothing was found that execution cannot go on from.
@@ -182,8 +204,8 @@ class ChainAudit {
   }
 
   Result<void> keep_end() {
-    if (!options_.point_file.empty()) {
-      CIRCULA_TRY(stream_audit_point(options_.point_file, std::bind_front(&ChainAudit::save, this)));
+    if (!options_.next_point_file.empty()) {
+      CIRCULA_TRY(stream_audit_point(options_.next_point_file, std::bind_front(&ChainAudit::save, this)));
       report_.is_saved = true;
     }
     if (!options_.keeps_end) return {};
@@ -217,6 +239,7 @@ class ChainAudit {
     CIRCULA_TRY(const ExecutedBlock executed, ledger_->execute(*decoded));
     observe_faults(executed);
     ++report_.blocks;
+    if (passes_ && passes_->second == decoded->frame.hash.text()) passes_.reset();
     report_.findings.explain(found, ledger_->position().time_ms, {});
     CIRCULA_TRY(enqueue(decoded->bodies));
     const bool recovers = decoded->frame.header.kind == BlockKind::kRecovery;
@@ -337,11 +360,30 @@ class ChainAudit {
     return wait_for_batch();
   }
 
+  // Entries that are not final are left out, because a single node could have made them up.
+  void follow_money() {
+    const TurnoverQuestion& question = options_.turnover;
+    const std::uint64_t last =
+        report_.checkpoint_size > 0 ? report_.checkpoint_size : ledger_->position().log.size();
+    pledges_->observe_round_trips(turnover_->groups(question, last), report_.findings);
+    if (question.at && (*question.at == 0 || *question.at > last)) {
+      report_.turnover_error = error(
+          Code::E_USAGE,
+          UserMessage("--at must be from 1 to {}, the number of final entries, not {}", last, *question.at));
+    } else if (auto turnover = turnover_->turnover(question, question.at.value_or(last), *ledger_)) {
+      report_.turnover = std::move(*turnover);
+    } else {
+      report_.turnover_error = turnover.error();
+    }
+  }
+
   // REQUIRES: the ledger is flushed, because a rule may scan the stored state.
   Result<AuditReport> finish() {
     const Position& here = ledger_->position();
     checkpoints_->finish(here);
+    if (passes_ && passes_->first > 0) find_rewritten(passes_->first);
     for (const auto& rule : rules_) rule->finish(*ledger_, report_.findings);
+    if (!is_broken_) follow_money();
     stored_->finish(*ledger_);
     report_.height = here.height;
     report_.time_ms = here.time_ms;
@@ -355,6 +397,9 @@ class ChainAudit {
     report_.findings.make_readable(make_readable);
     report_.guarantees = guarantees_.report();
     for (AuditFinding& violation : report_.guarantees.legacy.kept) make_readable(violation.text);
+    if (options_.news_above_hundredths)
+      report_.news =
+          news_.take(report_, *options_.news_above_hundredths, !options_.turnover.regulator.empty());
     const bool is_of_voters = std::ranges::none_of(report_.findings.kept(),
                                                    [](const AuditFinding& one) { return one.rule == "I37"; });
     if (!is_broken_ && is_of_voters && !state_.failed()) {
@@ -372,6 +417,11 @@ class ChainAudit {
   ScratchStore table_rows_{scratch_, options_.limits.store_bytes};
   TableStore tables_{table_rows_, options_.limits.table_rows};
   AuditRules rules_;
+  TurnoverFacts* turnover_ = nullptr;  // both are in rules_
+  PledgePatterns* pledges_ = nullptr;
+  NewsMemory news_;
+  // The height and hash of the block at which an older audit ended, until this one has passed it.
+  std::optional<std::pair<std::uint64_t, std::string>> passes_;
   GuaranteeAudit guarantees_;
   AuditReport report_;
   std::optional<StoredComparison> stored_;

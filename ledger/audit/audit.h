@@ -11,7 +11,8 @@
 //             decisions themselves (audit_rule.h)
 //   I37       final checkpoints
 //   G1 to G7  economic guarantees (audit_guarantees.h)
-// Beside findings there are observations: what breaks no rule and a regulator looks at all the same.
+// Beside findings there are observations: what breaks no rule and a regulator looks at all the same. The audit also
+// classifies turnover (turnover.h).
 //
 // An audit can go on from where an earlier one has ended: what it checks is the same, from there on.
 //
@@ -33,10 +34,21 @@
 #include "crypto/checkpoint.h"
 #include "ledger/audit/audit_guarantees.h"
 #include "ledger/audit/audit_rule.h"
+#include "ledger/audit/turnover.h"
 #include "ledger/format/genesis_file.h"
 #include "ledger/proof/chain_source.h"
 
 namespace circula::ledger {
+
+struct AuditNews {
+  enum class Kind : std::uint8_t { kFinding, kObservation, kTurnover };
+  Kind kind = Kind::kFinding;
+  AuditFinding finding = {};
+  // Of a class that has risen.
+  std::string currency = {}, exchange = {};
+  TurnoverClass turnover_class = {};
+  Wide before_minor = 0, now_minor = 0;
+};
 
 struct AuditReport {
   std::string origin;
@@ -62,12 +74,16 @@ struct AuditReport {
   AuditFindings findings;
   GuaranteeReport guarantees;
   std::map<std::string, std::string> names;  // of organisations in findings and observations, by their code
+  std::optional<Turnover> turnover;
+  std::optional<Error> turnover_error;  // why there is none, unless the chain is broken
+  std::vector<AuditNews> news;
 
   // Of an audit that went on from where another one had ended.
   std::uint64_t continued_from = 0;  // the height; 0: it began with genesis
   AuditList earlier;                 // findings until there
   Bytes end;                         // from where the next one can go on (audit_point.h); empty: from nowhere
-  bool is_saved = false;             // in AuditOptions::point_file
+  bool is_saved = false;             // in AuditOptions::next_point_file
+  bool has_restarted = false;        // the saved audit is an older one, which lacks the sales
 
   [[nodiscard]] bool good() const { return findings.count() == 0; }
 };
@@ -91,16 +107,18 @@ struct AuditLimits {
 };
 
 struct AuditOptions {
-  std::function<void(std::uint64_t height)> progress;  // after each block; may be empty
+  std::function<void(std::uint64_t height)> progress = {};  // after each block; may be empty
   // A checkpoint that the auditor has from elsewhere: the chain must go on from there. Without one nobody can
   // tell that its end was cut off. Its signatures are the auditor's business.
-  std::optional<crypto::Checkpoint> known;
-  Bytes begin;             // `end` of an earlier report on this chain; empty: from genesis on
+  std::optional<crypto::Checkpoint> known = {};
+  Bytes begin = {};        // `end` of an earlier report on this chain; empty: from genesis on
   bool keeps_end = false;  // fills `end` of the report, which takes as much memory as the state
   const RuleBook* rules = &rule_book();
-  // As `begin` and `keeps_end`, but streamed from and to this file (audit_point.h), which need not exist.
-  std::string point_file = {};
-  std::string scratch_directory = {};  // empty: the default of scratch_store.h
+  // As `begin` and `keeps_end`, but streamed from and to files (audit_point.h). The first need not exist.
+  std::string point_file = {}, next_point_file = {};
+  TurnoverQuestion turnover = {};
+  std::optional<std::int64_t> news_above_hundredths = {};  // see audit_news.h; empty: no news
+  std::string scratch_directory = {};                      // empty: the default of scratch_store.h
   // Called once if no files can be created there. The audit then continues in memory.
   std::function<void(const std::string& directory)> on_no_scratch = {};
   AuditLimits limits = {};
@@ -110,7 +128,8 @@ struct AuditOptions {
 [[nodiscard]] Result<AuditReport> audit_chain(const AuditSource& source, const AuditOptions& options = {});
 
 // {"blocks", "entries", ..., "findings": count, "details": [{"rule", "height", "entry", "text", "time", "about"}],
-// "observations": count, "observed": [{"pattern", "height", "entry", "text"}], "names": {oid: name}} in one line.
+// "observations": count, "observed": [{"pattern", "height", "entry", "text"}], "names": {oid: name}, "turnover",
+// "news"} in one line.
 [[nodiscard]] std::string audit_json(const AuditReport& report);
 
 }  // namespace circula::ledger

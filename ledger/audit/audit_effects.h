@@ -60,6 +60,15 @@ template <class Fields>
   return fields;
 }
 
+// A subject after the last block; empty if it does not exist.
+template <class Fields>
+[[nodiscard]] Fields ledger_fields(const Ledger& ledger, const SubjectKey& key) {
+  Fields fields;
+  if (const auto subject = ledger.subject(key); subject && *subject)
+    (void)fields.ParseFromString((*subject)->fields);
+  return fields;
+}
+
 // An id as keys have it, of a key "right/<id>/O" or of a field of a message.
 [[nodiscard]] inline std::string id_in_key(std::string_view key) {
   const std::string_view parts = key.substr(key.find('/') + 1);

@@ -12,7 +12,6 @@ constexpr std::uint64_t kGuaranteeMemoryVersion = 2;
 }  // namespace
 
 void GuaranteeAudit::entry(const AuditedEntry& entry, std::uint32_t rules, AuditFindings& findings) {
-  if (!report_.checked) return;
   for (Violation& violation : checker_.entry(entry, rules)) {
     if (violation.legacy) {
       report_.legacy.add({violation.guarantee + "/" + violation.cause, entry.height, entry.index,
@@ -26,15 +25,14 @@ void GuaranteeAudit::entry(const AuditedEntry& entry, std::uint32_t rules, Audit
 
 void GuaranteeAudit::save(AuditMemory& memory) {
   std::uint64_t version = kGuaranteeMemoryVersion;
-  if (report_.checked) memory(version, checker_, report_.legacy);
+  memory(version, checker_, report_.legacy);
 }
 
 bool GuaranteeAudit::restore(ByteView saved, TableStore& tables) {
   AuditMemory memory(saved, &tables);
   std::uint64_t version = 0;
-  if (!saved.empty()) memory(version);
-  report_.checked = version == kGuaranteeMemoryVersion;
-  if (!report_.checked) return true;
+  memory(version);
+  if (version != kGuaranteeMemoryVersion) return false;
   memory(checker_, report_.legacy);
   return memory.good() && memory.at_end();
 }

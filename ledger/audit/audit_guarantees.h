@@ -7,8 +7,7 @@
 namespace circula::ledger {
 
 struct GuaranteeReport {
-  bool checked = true;  // false if the audit resumed from a file without the state of the checks
-  AuditList legacy;     // since genesis; `rule` is "<guarantee>/<cause>"
+  AuditList legacy;  // since genesis; `rule` is "<guarantee>/<cause>"
 };
 
 class GuaranteeAudit {
@@ -16,9 +15,9 @@ class GuaranteeAudit {
   void entry(const AuditedEntry& entry, std::uint32_t rules, AuditFindings& findings);
   [[nodiscard]] const GuaranteeReport& report() const { return report_; }
 
-  // Writes or spills the state of the checks, unless they are off.
+  // Writes or spills the state of the checks.
   void save(AuditMemory& memory);
-  // Turns the checks off if the state is empty or has another layout. Returns false if it is damaged.
+  // Returns false if the state is damaged or has another layout.
   [[nodiscard]] bool restore(ByteView saved, TableStore& tables);
 
  private:

@@ -18,7 +18,7 @@ namespace circula::ledger {
 class AuditMemory;
 
 struct AuditFinding {
-  std::string rule;  // "I38"; of an observation its pattern, "ring"
+  std::string rule;  // "I38"; of an observation its pattern, "split"
   std::uint64_t height = 0;
   std::optional<std::uint64_t> entry = {};  // log index
   std::string text;
@@ -160,7 +160,7 @@ bool remember_named(const AuditRules& rules, AuditMemory& memory);
 [[nodiscard]] std::unique_ptr<AuditRule> make_deposits_rule();
 // I40: how many finance keys have ordered a payout.
 [[nodiscard]] std::unique_ptr<AuditRule> make_payout_keys_rule();
-// Deals that go round, and deals cut to stay below the approval limit.
+// Deals cut to stay below the approval limit.
 [[nodiscard]] std::unique_ptr<AuditRule> make_trade_patterns();
 // I36: what only the members may decide.
 [[nodiscard]] std::unique_ptr<AuditRule> make_decisions_rule();

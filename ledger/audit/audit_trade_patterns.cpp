@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <deque>
 #include <map>
-#include <set>
 #include <tuple>
 
 #include "ledger/audit/audit_rule.h"
@@ -17,10 +16,7 @@
 namespace circula::ledger {
 namespace {
 
-constexpr std::int64_t kRingWithinS = 30 * kSecondsPerDay;
 constexpr std::int64_t kSplitWithinS = 7 * kSecondsPerDay;
-constexpr std::int64_t kAlikePercent = 1;        // amounts of a ring differ by less
-constexpr std::size_t kFollowersLookedAt = 100;  // of one deal, for a ring; a market has few
 
 struct Deal {
   std::int64_t time_s = 0;
@@ -42,85 +38,6 @@ struct Deal {
   [[nodiscard]] std::string exchange() const { return place.substr(0, place.find('/')); }
 };
 
-bool is_alike(std::int64_t left_minor, std::int64_t right_minor) {
-  return std::abs(left_minor - right_minor) <= std::max(left_minor, right_minor) / 100 * kAlikePercent;
-}
-
-// A sells to B and B, or somebody whom B sells to, back to A, for about the same: wash trade looks so. A deal counts in
-// one ring, so that three rounds among the same are three. Holds the deals of 30 days.
-class RingSearch {
- public:
-  RingSearch(AuditFindings& findings, std::uint64_t told) : findings_(findings), told_(told) {}
-
-  // In the order of the log.
-  void add(const Deal& deal) {
-    while (!window_.empty() && window_.front().time_s + kRingWithinS <= deal.time_s) close_oldest();
-    sales_[{deal.place, deal.seller}].push_back(&window_.emplace_back(deal));
-  }
-  void finish() {
-    while (!window_.empty()) close_oldest();
-  }
-
- private:
-  void close_oldest() {
-    const Deal& first = window_.front();
-    const std::vector<const Deal*> ring = ring_from(first);
-    in_rings_.insert(ring.begin(), ring.end());
-    if (!ring.empty() && ring.back()->entry >= told_) observe(ring);
-    in_rings_.erase(&first);
-    sales_[{first.place, first.seller}].pop_front();
-    window_.pop_front();
-  }
-
-  // Two or three deals, the first one before the others; none: no ring.
-  [[nodiscard]] std::vector<const Deal*> ring_from(const Deal& first) const {
-    if (in_rings_.contains(&first)) return {};
-    for (const Deal* second : followers_of(first)) {
-      if (second->buyer == first.seller) return {&first, second};
-      for (const Deal* third : followers_of(*second)) {
-        if (third->buyer == first.seller) return {&first, second, third};
-      }
-    }
-    return {};
-  }
-
-  // Later deals, in no ring yet, in which the buyer sells for about the same.
-  [[nodiscard]] std::vector<const Deal*> followers_of(const Deal& deal) const {
-    const auto of_buyer = sales_.find({deal.place, deal.buyer});
-    if (of_buyer == sales_.end()) return {};
-    std::vector<const Deal*> found;
-    auto next = std::ranges::upper_bound(of_buyer->second, deal.entry, {}, &Deal::entry);
-    for (std::size_t looked_at = 0; next != of_buyer->second.end() && looked_at < kFollowersLookedAt;
-         ++next, ++looked_at) {
-      if (is_alike(deal.total_minor, (*next)->total_minor) && !in_rings_.contains(*next))
-        found.push_back(*next);
-    }
-    return found;
-  }
-
-  void observe(const std::vector<const Deal*>& ring) {
-    const Deal& first = *ring.front();
-    std::string sellers;
-    std::vector<std::uint64_t> entries;
-    for (const Deal* deal : ring) {
-      sellers += deal->seller + " → ";
-      entries.push_back(deal->entry);
-    }
-    findings_.observe_all(
-        "ring", first.height,
-        fmt::format("circular sales of about {} at {}: {}, from {} to {}", first.amount(first.total_minor),
-                    first.exchange(), sellers + first.seller, format_time(first.time_s),
-                    format_time(ring.back()->time_s)),
-        std::move(entries));
-  }
-
-  AuditFindings& findings_;
-  const std::uint64_t told_;
-  std::deque<Deal> window_;
-  std::map<std::pair<std::string, std::string>, std::deque<const Deal*>> sales_;  // by place and seller
-  std::set<const Deal*> in_rings_;
-};
-
 // One seller and one buyer make several deals in a week, each up to the limit above which two finance keys sign, and
 // together above it. Holds the deals of 7 days.
 class SplitSearch {
@@ -129,7 +46,6 @@ class SplitSearch {
 
   // In the order of the log.
   void add(const Deal& deal) {
-    if (deal.total_minor > deal.limit_minor || deal.total_minor <= deal.limit_minor / 2) return;
     while (!by_age_.empty() && by_age_.front()->second.front().time_s + kSplitWithinS <= deal.time_s)
       close_oldest();
     const auto [week, is_new] = weeks_.try_emplace({deal.place, deal.seller, deal.buyer, deal.limit_minor});
@@ -183,7 +99,7 @@ class TradePatterns final : public AuditRule {
       proto::ContractSigned deal;
       if (!decoded || decoded->type != kEffectContractSigned || !deal.ParseFromString(decoded->fields))
         continue;
-      if (deal.sign().total_minor() == 0) continue;
+      if (deal.sign().total_minor() > limit_minor_ || deal.sign().total_minor() <= limit_minor_ / 2) continue;
       deals_.insert({static_cast<std::int64_t>(entry.time_ms / 1000), entry.height, entry.index,
                      deal.exchange() + "/" + deal.currency(), deal.seller(), deal.buyer(),
                      deal.sign().total_minor(), limit_minor_});
@@ -191,10 +107,7 @@ class TradePatterns final : public AuditRule {
   }
 
   void finish(const Ledger&, AuditFindings& findings) override {
-    RingSearch rings(findings, told_);
     SplitSearch splits(findings, told_);
-    deals_.each([&](const Deal& deal, NoValue) { rings.add(deal); });
-    rings.finish();
     deals_.each([&](const Deal& deal, NoValue) {
       splits.add(deal);
       told_ = deal.entry + 1;
@@ -217,7 +130,7 @@ class TradePatterns final : public AuditRule {
   std::uint64_t height_ = 0;
   std::int64_t limit_minor_ = 0;
   std::int64_t next_limit_minor_ = 0;
-  AuditSet<Deal> deals_;    // in the order of the log
+  AuditSet<Deal> deals_;    // above half of the limit and up to it, in the order of the log
   std::uint64_t told_ = 0;  // patterns whose last deal stands before this entry were told by an earlier audit
 };
 

@@ -17,7 +17,7 @@ constexpr char kEndTag = 'Z';
 constexpr std::size_t kWriteBytes = 1024 * 1024;  // written out in pieces of this size
 constexpr std::size_t kFrameHeadBytes = 5;
 
-std::string part_of(const std::string& path) { return path + ".part"; }
+std::string partial_path(const std::string& path) { return path + ".part"; }
 
 // Frames hold genesis, a note or a block; a block is the largest.
 static_assert(crypto::kMaxNoteBytes <= kStoredBlockBytesMax);
@@ -28,15 +28,15 @@ ChainFileWriter::ChainFileWriter(std::string path, Descriptor file)
     : path_(std::move(path)), file_(std::move(file)) {}
 
 ChainFileWriter::~ChainFileWriter() {
-  if (!finished_) system_disk().unlink(part_of(path_));
+  if (!finished_) system_disk().unlink(partial_path(path_));
 }
 
 Result<std::unique_ptr<ChainFileWriter>> ChainFileWriter::create(const std::string& path,
                                                                  const GenesisFile& genesis,
                                                                  std::string_view final_note) {
   DiskCalls& disk = system_disk();
-  const int opened = disk.open(part_of(path), O_WRONLY | O_CREAT | O_TRUNC);
-  if (opened < 0) return disk_error("cannot create {}", part_of(path));
+  const int opened = disk.open(partial_path(path), O_WRONLY | O_CREAT | O_TRUNC);
+  if (opened < 0) return disk_error("cannot create {}", partial_path(path));
   std::unique_ptr<ChainFileWriter> writer(new ChainFileWriter(path, Descriptor(disk, opened)));
   writer->put(crypto::as_bytes(kChainFileHead));
   if (auto done = writer->frame(kGenesisTag, genesis.genesis); !done) return done.error();
@@ -69,7 +69,7 @@ Result<void> ChainFileWriter::frame(char tag, ByteView content) {
 
 Result<void> ChainFileWriter::write_out() {
   if (write_all(system_disk(), file_.number(), buffer_.data(), buffer_.size()) != 0) {
-    return disk_error("cannot write {}", part_of(path_));
+    return disk_error("cannot write {}", partial_path(path_));
   }
   buffer_.clear();
   return {};
@@ -86,8 +86,8 @@ Result<void> ChainFileWriter::finish() {
   if (auto done = write_out(); !done) return done;
   DiskCalls& disk = system_disk();
   if (disk.fsync(file_.number()) != 0 || file_.close() != 0)
-    return disk_error("cannot sync {}", part_of(path_));
-  if (disk.rename(part_of(path_), path_) != 0) return disk_error("cannot rename a file to {}", path_);
+    return disk_error("cannot sync {}", partial_path(path_));
+  if (disk.rename(partial_path(path_), path_) != 0) return disk_error("cannot rename a file to {}", path_);
   finished_ = true;
   return sync_directory(disk, parent_directory(path_));
 }

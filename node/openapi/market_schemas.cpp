@@ -45,7 +45,8 @@ Schema market_report_schema() {
       {has("height", decimal()), has("institutions", keyed_by("kind", number())), has("products", number()),
        has("provinces", keyed_by("province", assets)), has("listed", keyed_by("exchange", number())),
        has("contracts", keyed_by("status", number())), has("trades", number()), has("settled_minor", amounts),
-       has("refunded_minor", amounts), has("income_minor", keyed_by("the payee's first kind", amounts)),
+       has("paid_minor", amounts), has("reported_minor", amounts), has("refunded_minor", amounts),
+       has("income_minor", keyed_by("the payee's first kind", amounts)),
        has("venues", keyed_by("exchange/currency", object({venue})))});
 }
 

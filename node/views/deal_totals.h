@@ -31,7 +31,7 @@ class DealTotalsView final : public View {
   };
   explicit DealTotalsView(Seams seams) : seams_(std::move(seams)) {}
 
-  [[nodiscard]] std::string_view version() const override { return "deals 1"; }
+  [[nodiscard]] std::string_view version() const override { return "deals 2"; }
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
   [[nodiscard]] ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) override;
 

@@ -62,6 +62,8 @@ MarketTotals::MarketTotals(const ledger::SubjectKey& key, const ledger::Subject&
   if (ledger::proto::EventState sale; is("event/", sale)) {
     add_term({"trades"}, 1);
     add_term({"settled_minor", sale.currency()}, sale.gross_minor());
+    add_term({sale.exchange().empty() ? "reported_minor" : "paid_minor", sale.currency()},
+             sale.gross_minor());
     add_term({"refunded_minor", sale.currency()}, sale.refunded_minor());
   }
   if (ledger::proto::IncomeState income; is("income/", income))
@@ -130,8 +132,9 @@ boost::json::object MarketTotals::report(std::uint64_t height, const proto::Mark
   }
 
   boost::json::object report{{"height", std::to_string(height)}};
-  for (const char* name : {"institutions", "products", "provinces", "listed", "contracts", "trades",
-                           "settled_minor", "refunded_minor", "income_minor", "venues"})
+  for (const char* name :
+       {"institutions", "products", "provinces", "listed", "contracts", "trades", "settled_minor",
+        "paid_minor", "reported_minor", "refunded_minor", "income_minor", "venues"})
     report[name].emplace_object();
   report["products"] = counts.products();
   report["trades"] = totals[{"trades"}];

@@ -46,6 +46,11 @@ find_path(MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp REQUIRED)
 add_library(mustache INTERFACE)
 target_include_directories(mustache SYSTEM INTERFACE ${MUSTACHE_INCLUDE_DIR})
 
+# The audit's circulations use only its templates.
+find_path(LEMON_INCLUDE_DIR lemon/network_simplex.h REQUIRED)
+add_library(lemon INTERFACE)
+target_include_directories(lemon SYSTEM INTERFACE ${LEMON_INCLUDE_DIR})
+
 find_library(OPENCC_LIBRARY opencc REQUIRED)
 
 find_path(LEVELDB_INCLUDE_DIR leveldb/db.h REQUIRED)

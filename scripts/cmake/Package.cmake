@@ -25,7 +25,9 @@ install(FILES scripts/packaging/connector-nginx.conf scripts/packaging/portal-ng
               scripts/packaging/node-nginx.conf scripts/packaging/download-nginx.conf scripts/packaging/exchange.toml
         DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
 install(FILES scripts/packaging/circula.service scripts/packaging/circula-connector.service
-              scripts/packaging/circula-portal.service DESTINATION lib/systemd/system COMPONENT program)
+              scripts/packaging/circula-portal.service scripts/packaging/circula-audit.service
+              scripts/packaging/circula-audit.timer DESTINATION lib/systemd/system COMPONENT program)
+install(PROGRAMS scripts/packaging/send DESTINATION ${CMAKE_INSTALL_DATADIR}/circula COMPONENT program)
 set(notices scripts/packaging/copyright ${generated}/changelog.gz)
 install(FILES ${notices} DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT program)
 install(FILES ${notices} DESTINATION ${CMAKE_INSTALL_DOCDIR}-dev COMPONENT verifier)

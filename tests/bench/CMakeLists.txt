@@ -15,6 +15,10 @@ target_link_libraries(circula-feed PRIVATE circula_bench_chain)
 add_executable(circula-hot-paths circula_hot_paths.cpp)
 target_link_libraries(circula-hot-paths PRIVATE circula_bench_chain circula_node_fixtures)
 
+add_executable(circula-turnover circula_turnover.cpp)
+target_link_libraries(circula-turnover PRIVATE circula_ledger_fixtures)
+circula_precompile(circula-turnover TEST)
+
 add_test(NAME bench.figures COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/benchmark_test.py)
 add_test(NAME bench.grown_ledger COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/grown_ledger_test.py)
 set_tests_properties(bench.figures bench.grown_ledger PROPERTIES LABELS processes,unsanitized TIMEOUT 300

@@ -81,6 +81,7 @@ TEST_P(Corpus, two_audits_one_after_the_other_come_to_what_one_does) {
       return report ? std::move(*report) : ledger::AuditReport();
     };
     const ledger::AuditReport whole = audit({});
+    EXPECT_FALSE(whole.turnover_error) << whole.turnover_error->detail;
     for (const auto& rule : ledger::audit_rules()) {
       const std::string name = rule->memory_name();
       if (name.empty() || GetParam() >= 3) continue;

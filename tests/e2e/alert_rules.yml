@@ -159,3 +159,24 @@ tests:
           - {labels: '{alertname="CirculaBackupLate", instance="late"}', value: 1}
           - {labels: '{alertname="CirculaBackupLate", instance="silent"}', value: 1}
           - {labels: '{alertname="CirculaHostCertificateExpiring", instance="late"}', value: 1}
+
+  - name: an audit with findings, an incomplete one, a missed night and a host without a report
+    interval: 1m
+    input_series:
+      - {series: 'up{job="circula-audit", instance="fine"}', values: 1x2200}
+      - {series: 'circula_audit_last_run_seconds{job="circula-audit", instance="fine"}', values: 0x1440 86400x760}
+      - {series: 'circula_audit_findings{instance="fine"}', values: 0x2200}
+      - {series: 'circula_audit_complete{instance="fine"}', values: 1x2200}
+      - {series: 'circula_audit_findings{instance="found"}', values: _x2160 2x40}
+      - {series: 'circula_audit_complete{instance="unsent"}', values: _x2160 0x40}
+      - {series: 'circula_audit_last_run_seconds{instance="late"}', values: 0x2200}
+      - {series: 'up{job="circula-audit", instance="silent"}', values: _x2160 0x40}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 35h59m, exp_samples: []}
+      - expr: *firing
+        eval_time: 36h10m
+        exp_samples:
+          - {labels: '{alertname="CirculaAuditFindings", instance="found"}', value: 1}
+          - {labels: '{alertname="CirculaAuditIncomplete", instance="unsent"}', value: 1}
+          - {labels: '{alertname="CirculaAuditLate", instance="late"}', value: 1}
+          - {labels: '{alertname="CirculaAuditLate", instance="silent"}', value: 1}

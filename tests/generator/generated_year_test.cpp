@@ -308,7 +308,7 @@ TEST(GeneratedYear, is_the_same_whichever_compiler_built_it) {
 
 // What is hidden in the data is what the audit points at.
 TEST(GeneratedYear, hides_deals_in_patterns_that_the_audit_sees) {
-  std::size_t rings = 0, splits = 0;
+  std::size_t splits = 0;
   constexpr std::uint64_t kYears = 4;
   for (std::uint64_t seed = soaks() ? 1 : kYears; seed <= kYears; ++seed) {
     ScriptedChain chain;
@@ -332,16 +332,12 @@ TEST(GeneratedYear, hides_deals_in_patterns_that_the_audit_sees) {
     std::map<std::string, std::vector<std::string>> seen;
     for (const ledger::AuditFinding& one : findings.observed().kept)
       seen[one.rule].push_back(records[*one.entry]);
-    for (const char* pattern : {"ring", "split"}) {
-      std::vector<std::string> hidden = year->truth.hidden(pattern);
-      std::ranges::sort(hidden);
-      std::ranges::sort(seen[pattern]);
-      EXPECT_EQ(seen[pattern], hidden) << pattern << ", seed " << seed;
-    }
-    rings += seen["ring"].size();
+    std::vector<std::string> hidden = year->truth.hidden("split");
+    std::ranges::sort(hidden);
+    std::ranges::sort(seen["split"]);
+    EXPECT_EQ(seen["split"], hidden) << "seed " << seed;
     splits += seen["split"].size();
   }
-  EXPECT_GE(rings, soaks() ? kYears : 2U);
   EXPECT_GE(splits, soaks() ? kYears : 2U);
 }
 

@@ -44,6 +44,21 @@ Result<AuditReport> audit_of(TestChain& chain) {
   return audit_chain({genesis, listed, chain.final_note(), &state, &index, &rows}, options);
 }
 
+Result<AuditReport> audit_of(TestChain& chain, std::size_t blocks, AuditOptions options) {
+  struct FirstBlocks final : ChainSource {
+    explicit FirstBlocks(std::span<const Block> first) : all(first) {}
+    Result<std::optional<Bytes>> next() override { return go_to(height + 1); }
+    Result<std::optional<Bytes>> go_to(std::uint64_t wanted) override {
+      height = wanted;
+      return height > all.size() ? std::nullopt : std::optional(encode_block(all[height - 1]));
+    }
+    std::span<const Block> all;
+    std::uint64_t height = 0;
+  } source(std::span(chain.blocks()).first(blocks));
+  options.rules = &chain.book();
+  return audit_chain({chain.genesis_file(), source, ""}, options);
+}
+
 std::string findings_in(TestChain& chain) {
   const auto report = audit_of(chain);
   if (!report) return report.error().detail.text();

@@ -13,6 +13,8 @@ namespace circula::ledger::testing {
 // Of the chain so far, by its own rules, with all that a node stores about it. Flushes nothing, so that the
 // chain can still rewind().
 [[nodiscard]] Result<AuditReport> audit_of(TestChain& chain);
+// Of its first blocks only, without a checkpoint or a node's stores.
+[[nodiscard]] Result<AuditReport> audit_of(TestChain& chain, std::size_t blocks, AuditOptions options);
 // All findings with their texts, a line each; none: "".
 [[nodiscard]] std::string findings_in(TestChain& chain);
 

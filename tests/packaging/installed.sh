@@ -11,6 +11,7 @@ circula page --app --quiet -o circula.html
 for page in verify.html circula.html; do cmp "$page" "$share/circula/$page"; done
 for file in man/man1/circula.1.gz doc/circula/docs/quick-start.md doc/circula/licences/libcli11-dev.txt \
   doc/circula/licences/libsqlitecpp-dev.txt doc/circula/licences/npm/preact.txt circula/connector-nginx.conf \
+  doc/circula/licences/liblemon-dev.txt circula/send \
   circula/portal-nginx.conf circula/portal.toml circula/monitoring/alerts.yml circula/monitoring/dashboard.json; do
   [ -s "$share/$file" ]
 done

@@ -85,6 +85,16 @@ describePages("the market", (pages) => {
     expect((await page.locator(".key-figures").innerText()).replace(/\s+/g, " ")).toMatch(expected);
   });
 
+  test.each([
+    ["en", /Paid deals in 12 months, at least 17 Paid sales in 12 months, at least 50m CNY/i],
+    ["zh", /场内笔数（至少） 17 .*场内金额（至少） 5000万元/],
+  ] as const)("the front page counts only sales that were certainly paid: %s", async (language, expected) => {
+    const shop = { ...answers, "/v1/browse": { total: 0, listings: [], facets: [] } };
+    const page = await pages.open("#/", shop, { language, width: 390 });
+    await page.getByText("17", { exact: true }).waitFor();
+    expect((await page.locator(".plain-figures").innerText()).replace(/\s+/g, " ")).toMatch(expected);
+  });
+
   test("compares the same months of the year before", async () => {
     const page = await pages.open("#/market?tab=comparison", answers);
     const value = page.getByRole("row", { name: "Sales value" });

@@ -89,13 +89,13 @@ describePages("the regulator's home page", (pages) => {
     await load({}, "did not check the economic guarantees");
     expect(await page.locator("main .facts").innerText()).toMatch(/No findings.*Blocks since\s10$/s);
     const details = [{ rule: "royalties/underpaid", height: 7, text: "a sale paid no royalty" }];
-    await load({ guarantees: { checked: true, details } }, "royalties/underpaid");
+    const turnover = { sellers: "x".repeat(6_000_000) }; // more than a browser keeps
+    await load({ guarantees: { checked: true, details }, turnover }, "royalties/underpaid");
     expect(await page.getByText("did not check the economic guarantees").count()).toBe(0);
 
     await load({ schema: undefined }, "not an audit report");
     await load({ chain_id: "c2" }, "for another chain");
     await load({ details: [{}] }, "not an audit report");
-    await load({ padding: "x".repeat(1_000_000) }, "exceeds 1 MB");
     expect(await barriers(page)).toEqual([]);
     await page.reload();
     await page.getByText("royalties/underpaid").waitFor();

@@ -10,6 +10,7 @@ const released: Record<string, string[]> = JSON.parse(
 );
 
 const homonyms = Object.values({
+  "a class of turnover": "remaining 其余",
   "an event in a timeline, not a status":
     "application filed 申请登记, certified 登记, delivered 完成交付, ended 终止, frozen 冻结, funded 预留款项, requested 提出申请, settled 结算",
   "a status, not a date": "issued 已出具, requested 已申请, requested 待答复",

@@ -13,6 +13,7 @@ const kinds = [
   "subject",
   "record",
   "audit",
+  "turnover",
   "assets",
   "operation",
   "title",
@@ -65,6 +66,8 @@ export const standardTitles: Record<"en" | "zh", Readonly<Record<string, string>
 writeModule(
   "templates",
   `export const templates = ${written(templates)} as const;
+
+export const turnoverShape = ${read("definitions/documents/turnover.json").trim()};
 
 export const style = ${JSON.stringify(read("definitions/documents/style.css"))};`,
 );

@@ -1,8 +1,12 @@
 // `circula audit` of a node's directory.
 #include "cli/audit/audit_text.h"
+#include "cli/audit/turnover_page.h"
 #include "cli/documents/audit_sheet.h"
+#include "cli/documents/sheet.h"
+#include "client/text/document_text.h"
 #include "client/text/language.h"
 #include "crypto/encoding.h"
+#include "ledger/audit/audit_point.h"
 #include "ledger/proof/chain_file.h"
 #include "ledger/proof/trust_policy.h"
 #include "ledger/values/calendar.h"
@@ -11,7 +15,7 @@
 #include "tests/ledger/scratch_directory.h"
 #include "tests/paths.h"
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include <boost/json.hpp>
 #include <filesystem>
@@ -24,6 +28,8 @@
 
 namespace circula::cli::testing {
 namespace {
+
+using ::testing::HasSubstr;
 
 TEST(AuditCommand, has_a_code_for_what_it_finds) {
   const ledger::testing::AuditSample sample(3);
@@ -138,14 +144,25 @@ TEST(AuditCommand, keeps_reporting_a_legacy_violation_without_failing) {
   }
 }
 
-TEST(AuditCommand, resumes_a_released_audit_and_warns_that_guarantees_are_unchecked) {
+TEST(AuditCommand, restarts_a_released_audit_from_genesis_once) {
   const ledger::test::ScratchDirectory scratch;
-  const std::string released = ledger::test::read_text(paths::source("tests/vectors/audit/saved.audit"));
-  ledger::test::write_text(scratch / "saved", released);
+  std::filesystem::copy(paths::source("tests/vectors/audit/saved.audit"), scratch / "saved");
   const CommandRun audit = audit_released_chain(scratch);
   EXPECT_EQ(audit.exit, 0) << audit.err;
-  EXPECT_NE(audit.out.find("The guarantees were not checked"), std::string::npos) << audit.out;
-  EXPECT_TRUE(ledger::test::read_text(scratch / "saved") == released) << "the released layout has changed";
+  EXPECT_NE(audit.err.find("started from genesis"), std::string::npos) << audit.err;
+  EXPECT_NE(audit.out.find("exclusivity/derived  block"), std::string::npos) << audit.out;
+  EXPECT_NE(audit_released_chain(scratch).out.find("Resumed after block"), std::string::npos);
+}
+
+TEST(AuditCommand, finds_that_the_last_block_of_a_released_audit_is_gone) {
+  const ledger::test::ScratchDirectory scratch;
+  auto saved = ledger::read_audit_point(paths::source("tests/vectors/audit/saved.audit")).value();
+  // The last block's three digests follow the version, the chain id, the height and their length.
+  for (const std::size_t digest : {0, 1, 2}) saved.at(8 + 32 + 8 + 8 + 34 * digest + 10) ^= 1;
+  ledger::write_audit_point(scratch / "saved", saved).value();
+  const CommandRun audit = audit_released_chain(scratch);
+  EXPECT_EQ(audit.exit, 8);
+  EXPECT_NE(audit.out.find("of the earlier audit is not in the chain"), std::string::npos) << audit.out;
 }
 
 TEST(AuditCommand, writes_a_report_when_it_resumes_without_new_blocks) {
@@ -161,6 +178,80 @@ TEST(AuditCommand, writes_a_report_when_it_resumes_without_new_blocks) {
     ASSERT_EQ(audit.exit, 0) << file << audit.err;
     EXPECT_EQ(run({"verify", scratch / file, "--policy", policy, "--home", scratch / "none"}).exit, 0);
   }
+}
+
+TEST_F(AuditedChain, reads_affiliates_as_a_spreadsheet_saves_them_and_names_a_bad_line) {
+  const std::string list = scratch / "list.csv", outsider = ledger::testing::test_oid(999);
+  const auto audit = [&](const std::string& content) {
+    ledger::test::write_text(list, content);
+    return run({"audit", "--dir", scratch / "node", "--affiliates", list});
+  };
+  const CommandRun read = audit("\xEF\xBB\xBF名单;\r\n机构;集团\r\n" + outsider + ";港口\r\n");
+  EXPECT_EQ(read.exit, 0) << read.err;
+  EXPECT_THAT(read.err, HasSubstr(outsider + " in the list of affiliates is not a member"));
+  EXPECT_THAT(read.err, HasSubstr("has only one organisation"));
+  EXPECT_THAT(
+      audit("group,organisation\nPorts," + outsider + "\nｐｏｒｔｓ," + sample.chain.oid("buyer") + "\n").err,
+      ::testing::Not(HasSubstr("only one")));
+  EXPECT_THAT(audit("group,organisation\n\nPorts,9.199E+17\n").err, HasSubstr("line 3"));
+  EXPECT_THAT(audit("group,organisation\n," + outsider + "\n").err, HasSubstr("line 2"));
+  EXPECT_THAT(audit("Ports," + outsider + "\n").err, HasSubstr("the headings"));
+}
+
+TEST_F(AuditedChain, keeps_the_rest_of_its_results_if_turnover_is_refused) {
+  const CommandRun refused = run({"audit", "--dir", scratch / "node", "--policy", scratch / "own/policy.txt",
+                                  "--from", "2099-01", "--json", "--continue", scratch / "saved", "-o",
+                                  scratch / "a,b.html", "-o", scratch / "a.csv", "-o", scratch / "a.prom"});
+  EXPECT_THAT(refused.err, HasSubstr("turnover was not classified"));
+  EXPECT_THAT(refused.out, HasSubstr(R"("findings":0,)"));
+  EXPECT_THAT(refused.out, HasSubstr(R"("turnover":null)"));
+  EXPECT_THAT(ledger::test::read_text(scratch / "a.prom"), HasSubstr("circula_audit_complete 0"));
+  EXPECT_TRUE(std::filesystem::exists(scratch / "saved"));
+  EXPECT_TRUE(std::filesystem::exists(scratch / "a,b.html"));
+  EXPECT_FALSE(std::filesystem::exists(scratch / "a.csv"));
+}
+
+TEST_F(AuditedChain, refuses_options_that_would_mislead) {
+  for (const std::vector<std::string>& options : {std::vector<std::string>{"--from", "2023"},
+                                                  {"--notify", "true"},
+                                                  {"--at", "1", "--continue", scratch / "saved"},
+                                                  {"--at", "0"},
+                                                  {"--for", sample.chain.oid("buyer")}}) {
+    std::vector<std::string> words{"audit", "--dir", scratch / "node"};
+    words.append_range(options);
+    EXPECT_EQ(run(words).exit, 2) << options[0];
+  }
+}
+
+TEST(TurnoverPage, lists_the_largest_1000_sales_and_counts_the_others) {
+  ledger::Turnover turnover;
+  turnover.groups = ledger::Groups({"a", "b"}, {});
+  turnover.from = turnover.to = "2027-01";
+  turnover.names = {{"a", "<script>"}, {"b", "B"}, {"x", "X"}};
+  for (std::int64_t minor = 1; minor <= 1002; ++minor)
+    turnover.sales.push_back({.currency = "CNY",
+                              .exchange = "x",
+                              .seller = "a",
+                              .buyer = "b",
+                              .gross_minor = minor,
+                              .lines = {{"a", minor}}});
+  ledger::classify(turnover, {}).value();
+  const Sheet sheet = turnover_sheet({{"page", turnover_page(turnover)}}, Language::kEnglish);
+  const boost::json::value values = sheet.values, kind = values.at_pointer("/exchanges/0/classes/0");
+  EXPECT_EQ(kind.at_pointer("/pairs/0/sales").as_array().size(), 1000U);
+  EXPECT_EQ(kind.at("others"), "2");
+  EXPECT_EQ(kind.at("others_amount"), "0.03 CNY");
+  EXPECT_THAT(filled("turnover.html", sheet.values), HasSubstr("<q>&lt;script&gt;</q>"));
+}
+
+TEST(TurnoverPage, takes_only_the_templates_shape_from_an_untrusted_report) {
+  const auto report =
+      boost::json::parse(R"({"page": {"en": true, "from": 1, "bars": [{}, 2], "audit": "<b>"}})");
+  const boost::json::object values = turnover_sheet(report.as_object(), Language::kChinese).values;
+  EXPECT_FALSE(values.contains("en"));
+  EXPECT_EQ(values.at("from"), "");
+  EXPECT_EQ(values.at("bars"), boost::json::array());
+  EXPECT_NE(values.at("audit"), "<b>");
 }
 
 TEST(AuditText, labels_overdue_duties_and_explains_observations) {

@@ -365,12 +365,12 @@ TEST_F(LyingAboutAmounts, in_a_report_is_an_error) {
   settle();
   const std::string exchange = chain.oid("exchange");
   expect_refused("market", "/v1/reports/market", "/venues/" + exchange + "~1CNY", "bank_minor");
-  for (const char* key : {"settled_minor", "income_minor"})
+  for (const char* key : {"paid_minor", "reported_minor", "income_minor"})
     expect_refused("market --json", "/v1/reports/market", "", key);
   expect_refused("tax-report --from " + month_ + " --exchange " + exchange, "/v1/reports/tax", "/sellers/0",
                  "refunded_minor");
-  alter("/v1/reports/market", [](boost::json::object& answer) { answer["settled_minor"].at("CNY") = "1e3"; });
-  EXPECT_NE(ask({"market"}, false).err.find("malformed settled_minor"), std::string::npos);
+  alter("/v1/reports/market", [](boost::json::object& answer) { answer["paid_minor"] = {{"CNY", "1e3"}}; });
+  EXPECT_NE(ask({"market"}, false).err.find("malformed paid_minor"), std::string::npos);
 }
 
 TEST_F(LyingAboutAmounts, in_an_effect_is_an_error_although_effects_omit_0) {

@@ -27,7 +27,7 @@ class AuditOnDisk : public ::testing::Test {
 };
 
 TEST_F(AuditOnDisk, saves_the_same_file_and_never_leaves_another) {
-  options_.point_file = scratch_ / "last.audit";
+  options_.point_file = options_.next_point_file = scratch_ / "last.audit";
   options_.on_no_scratch = [](const std::string&) { ADD_FAILURE(); };
   EXPECT_TRUE(sample_.audit(options_).value().is_saved);
   EXPECT_TRUE(std::filesystem::is_empty(options_.scratch_directory));
@@ -52,7 +52,7 @@ TEST_F(AuditOnDisk, names_the_subject_block_and_time_of_a_missing_event) {
 }
 
 TEST_F(AuditOnDisk, resumes_beyond_the_end_of_the_stored_index) {
-  options_.point_file = scratch_ / "last.audit";
+  options_.point_file = options_.next_point_file = scratch_ / "last.audit";
   ASSERT_EQ(sample_.findings(options_), "none");
   sample_.chain.execute({sample_.chain.envelope({sample_.rename("buyer", 9)})});  // and not flushed
   sample_.blocks.push_back(encode_block(sample_.chain.blocks().back()));

@@ -49,17 +49,6 @@ class TradePatternWindows : public ::testing::Test {
   std::uint64_t next_ = 0;
 };
 
-TEST_F(TradePatternWindows, a_ring_closes_within_30_days_and_uses_each_deal_once) {
-  deal(0, "a", "b", 5'000);
-  deal(1, "a", "b", 5'000);
-  deal(2, "a", "b", 5'000);
-  deal(3, "b", "c", 5'000);
-  deal(30 * kDaySeconds, "c", "a", 5'000);
-  EXPECT_EQ(new_patterns(), "ring 2 4 5;");
-  deal(30 * kDaySeconds + 1, "b", "a", 5'000);
-  EXPECT_EQ(new_patterns(), "ring 3 6;");
-}
-
 TEST_F(TradePatternWindows, a_split_spans_less_than_a_week) {
   deal(0, "a", "b", 600);
   deal(1, "a", "c", 600);

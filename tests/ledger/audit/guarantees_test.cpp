@@ -428,7 +428,7 @@ TEST_F(BrokenGuarantees, fail_the_audit_for_money_that_no_bank_signed_and_nobody
   EXPECT_EQ(violated(), "G5 G6");
 }
 
-TEST(SavedGuarantees, are_off_without_their_state_and_reject_a_damaged_one) {
+TEST(SavedGuarantees, reject_a_damaged_or_missing_state) {
   GuaranteeAudit audit;
   MemoryStorage rows;
   TableStore tables(rows, 0);
@@ -439,12 +439,9 @@ TEST(SavedGuarantees, are_off_without_their_state_and_reject_a_damaged_one) {
   };
   Bytes saved = save();
   EXPECT_TRUE(audit.restore(saved, tables));
-  EXPECT_TRUE(audit.report().checked);
   saved.pop_back();
   EXPECT_FALSE(audit.restore(saved, tables));
-  EXPECT_TRUE(audit.restore({}, tables));
-  EXPECT_FALSE(audit.report().checked);
-  EXPECT_TRUE(save().empty());
+  EXPECT_FALSE(audit.restore({}, tables));
 }
 
 }  // namespace

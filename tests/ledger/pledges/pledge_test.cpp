@@ -14,6 +14,8 @@
 #include "tests/ledger/identity_records.h"
 #include "tests/ledger/lending_records.h"
 #include "tests/ledger/pledge_records.h"
+#include "tests/ledger/security_records.h"
+#include "tests/ledger/title_records.h"
 #include "tests/ledger/trade_records.h"
 
 namespace circula::ledger::testing {
@@ -115,6 +117,97 @@ class Pledges : public ::testing::Test {
   TradeChain chain;
   ShortId title = certified(chain, "provider", asset_body("roads"));
 };
+
+class PledgeObservations : public Pledges {
+ protected:
+  // The patterns with their entries. An audit that continues before the last block must agree.
+  std::string observed() {
+    const auto text = [](const AuditReport& report) {
+      std::string all;
+      for (const AuditFinding& one : report.findings.observed().kept) {
+        if (one.rule != "rules") all += one.rule + " " + std::to_string(one.entry.value());
+      }
+      return all;
+    };
+    const std::size_t blocks = chain.blocks().size();
+    const Bytes saved = audit_of(chain, blocks - 1, {.keeps_end = true}).value().end;
+    const std::string whole = text(audit_of(chain).value());
+    EXPECT_EQ(text(audit_of(chain, blocks, {.begin = saved}).value()), whole);
+    return whole;
+  }
+  std::string pledged(const std::string& holder = "provider") {
+    pledge = chain.made_by(open(400'000, "bank", holder));
+    return std::to_string(chain.ledger().subject(pledge_key(pledge)).value()->newest_entry);
+  }
+  void move(const std::string& from, const std::string& to) {
+    chain.must(spec(from + ".cdo", kRights, transfer_body(chain, title, from, {{to, 1000}}, 1000),
+                    {to + ".cdo", "registrar"}));
+  }
+  void take_back() { move("vendor-b", "provider"); }
+  // Turns to a new title of "merchant".
+  void register_another(const std::string& data) {
+    title = registered(chain, "merchant", asset_body(data));
+    chain.must(chain.notice_spec(title));
+    const NamedShares all{{"merchant", 1'000'000}};
+    proto::TitleDecision issue;
+    *issue.mutable_issue()->mutable_issue() = issue_body(chain, title, all, all, all).issue();
+    issue.mutable_issue()->mutable_issue()->set_valid_to_s(now_s() + 700 * kSecondsPerDay);
+    if (data == "roads") issue.mutable_issue()->set_beside_because("both collect it");
+    chain.must(title_spec("registrar", kCertify, 2, issue));
+    proto::Attest valuation = valuation_body(title, chain.oid("merchant"));
+    chain.must(spec("broker", kRecordAttest, valuation, {"merchant"}));
+  }
+  ShortId pledge{};
+};
+
+TEST_F(PledgeObservations, include_shares_that_left_and_came_back_until_the_release) {
+  take_back();
+  const std::string entry = pledged();
+  EXPECT_EQ(observed(), "round_trip " + entry);
+  chain.must(release(pledge));
+  EXPECT_EQ(observed(), "");
+}
+
+TEST_F(PledgeObservations, omit_shares_that_came_back_after_the_pledge) {
+  pledged();
+  take_back();
+  EXPECT_EQ(observed(), "");
+}
+
+TEST_F(PledgeObservations, omit_moves_within_the_holders_group) {
+  relocate(chain, "vendor-b", "", "provider");
+  take_back();
+  pledged();
+  EXPECT_EQ(observed(), "");
+}
+
+TEST_F(PledgeObservations, omit_shares_that_left_over_a_year_before) {
+  register_another("rivers");
+  move("merchant", "buyer");
+  wait_until(now_s() + 366 * kSecondsPerDay);
+  move("buyer", "merchant");
+  value("merchant");
+  pledged("merchant");
+  EXPECT_EQ(observed(), "");
+}
+
+TEST_F(PledgeObservations, include_a_pledge_of_another_title_to_the_same_data_until_the_first_ends) {
+  pledged();
+  const ShortId first = pledge;
+  register_another("roads");
+  const std::string entry = pledged("merchant");
+  EXPECT_EQ(observed(), "pledged_twice " + entry);
+  chain.must(release(first));
+  EXPECT_EQ(observed(), "");
+}
+
+TEST_F(PledgeObservations, omit_other_shares_of_one_title_and_other_data) {
+  chain.must(open(100'000));
+  pledged();
+  register_another("rivers");
+  pledged("merchant");
+  EXPECT_EQ(observed(), "");
+}
 
 TEST_F(Pledges, meet_an_approval_policy_by_their_secured_amount) {
   chain.must(policy_spec("provider", {"record_type: 13 min_amount_minor: 100000000 finance_keys: 1"}));

@@ -76,6 +76,7 @@ TEST_F(ApiReports, the_market_report_totals_sales_income_and_funds) {
   EXPECT_EQ(market.at("contracts"), json::parse(R"({"funded":1})"));
   EXPECT_EQ(market.at("trades"), 1);
   EXPECT_EQ(market.at_pointer("/settled_minor/CNY"), "600");
+  EXPECT_EQ(market.at_pointer("/paid_minor/CNY"), "600");
   EXPECT_EQ(market.at_pointer("/refunded_minor/CNY"), "50");
   EXPECT_EQ(market.at("income_minor"), json::parse(R"({"provider":{"CNY":"550"}})"));
   EXPECT_EQ(
@@ -119,6 +120,7 @@ TEST_F(ApiReports, an_exchange_gets_only_the_subjects_that_it_may_read) {
   EXPECT_EQ(own.at_pointer("/settled_minor/CNY"), "600");
   EXPECT_EQ(own.at("income_minor"), json::object());
   EXPECT_EQ(report("market").at_pointer("/settled_minor/CNY"), "740");
+  EXPECT_EQ(report("market").at_pointer("/reported_minor/CNY"), "140");
 }
 
 TEST_F(ApiReports, the_tax_report_has_the_final_postings_of_its_period) {

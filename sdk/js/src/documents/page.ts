@@ -15,7 +15,7 @@ import { LedgerError } from "../values/problem.ts";
 import { type DocumentLanguage, word } from "../values/words.ts";
 import { accountValues } from "./account_sheet.ts";
 import { assetValues } from "./asset_sheet.ts";
-import { auditValues } from "./audit_sheet.ts";
+import { auditValues, turnoverValues } from "./audit_sheet.ts";
 import type { Beside } from "./beside.ts";
 import { incomeValues } from "./income_sheet.ts";
 import { operationValues } from "./operation_sheet.ts";
@@ -24,6 +24,7 @@ import {
   type DocumentParts,
   type DocumentVersion,
   operationReportVersion,
+  turnoverVersion,
 } from "./parts.ts";
 import { recordValues } from "./record_sheet.ts";
 import { storyValues } from "./story_values.ts";
@@ -57,7 +58,9 @@ export function documentPage(
     const [kind, values]: Filled =
       "effects" in facts
         ? ["record", recordValues(facts, beside, language)]
-        : ["audit", auditValues(report ?? "")];
+        : version === turnoverVersion
+          ? ["turnover", turnoverValues(report ?? "", language)]
+          : ["audit", auditValues(report ?? "")];
     return sheet(kind, values, finalMs(facts.checkpoint), facts.checkpoint, language);
   });
   const base64 = (text: string) => toBase64(bytesOf(text));
@@ -67,7 +70,7 @@ export function documentPage(
     title: sheets[0]?.title,
     date: sheets[0]?.date,
     version: String(version),
-    version_1: version === 1,
+    version_1: version === 1 || version === turnoverVersion,
     style,
     sheets,
     proofs: isAudit ? [] : proofs.map(base64),

@@ -2,12 +2,14 @@
 import { fromBase64, textOf } from "../crypto/bytes.ts";
 import type { DocumentLanguage } from "../values/words.ts";
 
-export type DocumentVersion = 1 | 2 | 3 | 4 | 5;
+export type DocumentVersion = 1 | 2 | 3 | 4 | 5 | 6;
 /** A document of this version renders all its proofs as one asset report. */
 export const assetReportVersion = 3;
 /** The same for an operation's yearly report. */
 export const operationReportVersion = 4;
 export const titleExtractVersion = 5;
+/** An audit report with turnover. */
+export const turnoverVersion = 6;
 
 export interface DocumentParts {
   readonly version: DocumentVersion;
@@ -29,7 +31,7 @@ export function readDocument(page: string): DocumentParts | undefined {
   const begin = page.lastIndexOf(partsBegin);
   if (begin < 0) return undefined;
   const [head = "", ...lines] = page.slice(begin + partsBegin.length).split("\n");
-  if (!/^[1-5] /.test(head)) return undefined;
+  if (!/^[1-6] /.test(head)) return undefined;
   const version = Number(head[0]) as DocumentVersion;
   const limit = version >= assetReportVersion ? assetProofsMax : proofsMax;
   const last = lines.findIndex((line) => line.startsWith("details "));
@@ -43,7 +45,8 @@ export function readDocument(page: string): DocumentParts | undefined {
   if (details === undefined || texts.length + 1 < parts.length || texts.length > limit) return undefined;
   const spoken = head.slice(2) === "zh" ? "zh" : "en";
   const order = parts.map(({ word }) => word).join(" ");
-  if (/^(proof )+details$/.test(order)) return { version, language: spoken, proofs: texts, details };
+  if (version !== turnoverVersion && /^(proof )+details$/.test(order))
+    return { version, language: spoken, proofs: texts, details };
   const [checkpoint = "", report = ""] = texts;
   if (order !== "checkpoint report details") return undefined;
   return { version, language: spoken, proofs: [checkpoint], report, details };

@@ -7,7 +7,7 @@ import { endInstantText, isMidnight, timeText, timeTextMs } from "../values/time
 export type Template = keyof typeof templates;
 /** Texts, true and false, lists and objects. */
 export type Values = { readonly [name: string]: Value };
-type Value = string | boolean | undefined | Values | readonly Value[];
+export type Value = string | boolean | undefined | Values | readonly Value[];
 
 export { style };
 

@@ -32,7 +32,7 @@ const proofs: Readonly<Record<string, ProofRow>> = {
   "circula-voters-1": { kind: "voters", name: "a list of voters", bytesMax: 64 * mebibyte },
 };
 const logProof: ProofRow = { kind: "tlog-proof", name: "a tlog-proof", bytesMax: tlogProofBytesMax };
-const documentFormat = /circula-document-[1-5]/;
+const documentFormat = /circula-document-[1-6]/;
 export const documentBytesMax = 128 * mebibyte;
 const document: ProofRow = { kind: "document", name: "a document", bytesMax: documentBytesMax };
 const checkpoint: ProofRow = { kind: "checkpoint", name: "a checkpoint", bytesMax: noteBytesMax };

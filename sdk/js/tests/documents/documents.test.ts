@@ -52,6 +52,12 @@ test("a dated proof cannot be moved past a change of holders", () => {
   expect(() => makeDocument([moved], "", policy, "en")).toThrow("not a verified bundle");
 });
 
+test("an audit report with turnover is rendered as the command line does", () => {
+  const [page, trusted] = [vector("turnover.zh.v6.html"), vector("turnover.policy.txt")];
+  expect(verify(page, trusted)).toMatchObject({ kind: "document", verified: true });
+  expect(verify(page.replace("882,000.00", "0.00"), trusted)).toMatchObject({ reason: "changed" });
+});
+
 test("of an audit the checkpoint is proven, and the report is what the page says", () => {
   const page = vector("audit.en.html");
   const found = verify(page, vector("audit.policy.txt"));

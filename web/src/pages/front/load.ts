@@ -34,15 +34,17 @@ export async function loadFeatured(signal: AbortSignal): Promise<readonly Listed
   );
 }
 
-/** The sales are those of the periods that the node publishes, in the first currency. */
+/** The sales are those of the published quarters that were certainly paid at an exchange, in the first currency. */
 export async function loadFigures(signal: AbortSignal) {
   const { months, sales, ledger_time } = await ask<Market>("/v1/market", { signal });
-  const { currency = "", periods = [] } = sales.find((one) => one.currency === "CNY") ?? sales[0] ?? {};
-  const recent = periods.filter(({ from }) => from >= monthAfter(ledger_time.slice(0, 7), -12));
+  const { currency = "", quarters = [] } = sales.find((one) => one.currency === "CNY") ?? sales[0] ?? {};
+  const recent = quarters
+    .filter(({ from }) => from >= monthAfter(ledger_time.slice(0, 7), -12))
+    .flatMap(({ exchanges }) => exchanges.filter(({ reported }) => !reported));
   return {
     certified: dataOf(months.at(-1))?.certified ?? 0,
-    deals: recent.reduce((sum, period) => sum + period.sales, 0),
-    valueMinor: recent.reduce((sum, period) => sum + BigInt(period.value_minor), 0n),
+    deals: recent.reduce((sum, part) => sum + part.sales, 0),
+    valueMinor: recent.reduce((sum, part) => sum + BigInt(part.value_minor), 0n),
     currency,
   };
 }

@@ -10,8 +10,8 @@ export const words = inBothLanguages(
     allProducts: "All products",
     onSale: "Products on sale",
     certified: "Data assets registered",
-    deals: "Deals in 12 months",
-    volume: "Value traded in 12 months",
+    deals: "Paid deals in 12 months, at least",
+    volume: "Paid sales in 12 months, at least",
     howToBuy: "How to buy",
     steps: {
       join: { title: "Join", note: "Apply online with your business licence." },
@@ -31,8 +31,8 @@ export const words = inBothLanguages(
     allProducts: "全部产品",
     onSale: "在售产品",
     certified: "已登记数据资产",
-    deals: "近 12 个月成交笔数",
-    volume: "近 12 个月成交额",
+    deals: "近一年场内笔数（至少）",
+    volume: "近一年场内金额（至少）",
     howToBuy: "如何购买",
     steps: {
       join: { title: "申请加入", note: "在线提交营业执照。" },

@@ -16,14 +16,19 @@ export function Totals({ currency }: { currency: string }) {
   const amount = (totals: Readonly<Record<string, string>>) => BigInt(totals[currency] ?? 0);
   return (
     <Answer of={loaded} isPart>
-      {({ height, trades, settled_minor, refunded_minor, income_minor }) => {
+      {({ height, trades, paid_minor, reported_minor, refunded_minor, income_minor }) => {
         const rows = Object.entries(income_minor).map(([role, totals]) => ({ role, minor: amount(totals) }));
         return (
           <>
             <p>{say.totalsCover(count(height))}</p>
             <Figures>
               <Figure label={say.allSales} value={count(trades)} />
-              <Figure label={say.volume} value={figure(amount(settled_minor), currency)} unit={currency} />
+              <Figure label={say.paidSales} value={figure(amount(paid_minor), currency)} unit={currency} />
+              <Figure
+                label={say.reportedSales}
+                value={figure(amount(reported_minor), currency)}
+                unit={currency}
+              />
               <Figure label={say.refunded} value={figure(amount(refunded_minor), currency)} unit={currency} />
             </Figures>
             <Table

@@ -25,8 +25,8 @@ export interface AuditResult {
 }
 
 const kept = "circula-audit";
-/** Browsers keep a few megabytes for each address. */
-export const mostCharacters = 1_000_000;
+/** Most of a large report is turnover, which is not kept: browsers have a few megabytes for each address. */
+export const mostCharacters = 50_000_000;
 
 /** Undefined unless the text is a report that can be displayed. A stored malformed one would break every visit. */
 export function readAudit(text: string): AuditResult | undefined {
@@ -55,5 +55,6 @@ export function lastAudit(chainId: string): AuditResult | undefined {
 }
 
 export function keepAudit(text: string): void {
-  localStorage.setItem(kept, text);
+  const { turnover: _, news: __, ...shown } = JSON.parse(text);
+  localStorage.setItem(kept, JSON.stringify(shown));
 }

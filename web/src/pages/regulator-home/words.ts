@@ -17,7 +17,7 @@ export const words = inBothLanguages(
     noAudit:
       "No report is loaded. Audits run independently of the nodes: ask your auditor or node operator for the JSON report (up to 1 MB). It stays in this browser.",
     loadReport: "Load audit report",
-    tooLarge: "This file exceeds 1 MB. Choose a smaller report.",
+    tooLarge: "This file exceeds 50 MB. Choose a smaller report.",
     notAudit: "This file is not an audit report. Choose the audit's JSON output.",
     otherChain: "This report is for another chain. Choose a report for this one.",
     findingCount: (n: number): string => (n === 1 ? "1 finding" : `${n || "No"} findings`),
@@ -45,7 +45,7 @@ export const words = inBothLanguages(
 
     audit: "最近一次审计",
     noAudit:
-      "尚未导入报告。审计独立于节点进行，请向审计机构或节点运维方索取 JSON 格式的报告（不超过 1 MB）。报告仅保存在本浏览器中。",
+      "尚未导入报告。审计独立于节点进行，请向审计机构或节点运维方索取 JSON 格式的报告（不超过 50 MB）。报告仅保存在本浏览器中。",
     loadReport: "导入审计报告",
     tooLarge: "文件超过 1 MB，请选择较小的报告。",
     notAudit: "此文件不是审计报告，请选择审计输出的 JSON 文件。",

@@ -52,13 +52,14 @@ export default function tests(): void {
     const page = await openAs("regulator", "#/market/2023?tab=totals");
     const income = page.getByRole("table", { name: "Income by role" });
     await income.waitFor();
-    const cny = ({ CNY = "" }: Record<string, string>) => CNY;
+    const cny = ({ CNY = "0" }: Record<string, string>) => CNY;
     const total = (numbers: number[]) => String(numbers.reduce((sum, one) => sum + one));
     expect(digits(await page.locator(".key-value").allInnerTexts()).slice(2)).toEqual([
       total(Object.values(report.listed)),
       total(Object.values(report.provinces).map(({ certified }) => certified)),
       String(report.trades),
-      cny(report.settled_minor),
+      cny(report.paid_minor),
+      cny(report.reported_minor),
       cny(report.refunded_minor),
     ]);
     expect(digits(await income.locator("tbody .figures").allInnerTexts())).toEqual(
