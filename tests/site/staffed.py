@@ -18,13 +18,14 @@ from processes import Machine, Process
 
 AGE = timedelta(days=3)
 PORTAL_SETTINGS = """
+identity = {name = "港城数据交易所", name_en = "Harbour Data Exchange"}
 bank_accounts = [{currency = "CNY", bank = "Harbour Bank", holder = "Client funds", number = "6222 0000 1111"}]
 limits = {requests_per_minute = 60000, applications_per_day = 1000}  # all customers share one address
 """
 
 
 class Staffed:
-    """DIR/staff.json has the exchange's `oid`, and `settings` for the top of its description."""
+    """DIR/staff.json has the exchange's `oid` and `fee`, and `settings` for the top of its description."""
 
     def __init__(self, machine: Machine) -> None:
         self.machine, self.mail, self.homes = machine, MailServer(machine.directory), machine.directory / "homes"
@@ -32,6 +33,7 @@ class Staffed:
         self.exchange = exchange = Exchange(machine, self.mail)
         exchange.oid, exchange.node_hosts, exchange.portal_settings = given["oid"], ["a"], PORTAL_SETTINGS
         exchange.chain, exchange.passphrase = 'notice_days = 0, switches = ["none"]', self._passphrase("officer")
+        exchange.fee = given["fee"]
         self.parties: dict[str, Party] = {"exchange": exchange}
         steps = self.write(given["settings"])
         self.policy = Path(shutil.copy(exchange.written / "policy.txt", machine.directory))
@@ -61,6 +63,27 @@ class Staffed:
         """Moves the clock to the browsers' time."""
         clock.advance(seconds=AGE.total_seconds())
         self.exchange.submit("org update --name 港城数据交易所")  # an idle chain's time would lag
+
+    def pass_time(self, until: str) -> float:
+        """Moves the clock to a later time in China, without an outage, and returns it in seconds."""
+        while clock.now() < clock.at(until):
+            clock.set_to(min(clock.at(until), clock.now() + timedelta(days=6)))
+            self.exchange.submit("org update --name 港城数据交易所")
+        return clock.now().timestamp()
+
+    def sell(self, seller: str, *words: str) -> str:
+        """Repeats `circula sell` while the exchange's officer does what it awaits, and returns the listing."""
+        while (sale := self.parties[seller].run("sell --buy-now", *words))["status"] == "waiting":
+            self.exchange.run("", *sale["waiting_for"]["command"])
+        return str(sale["listing"])
+
+    def purchase(self, buyer: str, seller: str, listing: str, file: str) -> str:
+        """Buys, delivers and accepts a file, and returns the order."""
+        contract = self.parties[buyer].submit(f"contract buy {listing} --purpose research --again")
+        self.parties[seller].submit(f"delivery start {contract} --provider-process out --consumer-process in")
+        self.parties[seller].submit(f"delivery complete {contract} --content", file)
+        self.parties[buyer].submit(f"acceptance accept {contract}")
+        return str(self.parties[seller].run("show", contract)["fields"]["order"])
 
     def write(self, settings: str) -> list[Any]:
         """Writes the deployment with these settings, and returns the steps that the ledger needs."""

@@ -25,7 +25,7 @@ class Exchange(Party):
         self.home, self.mailbox = machine.directory / "homes/exchange", "exchange@member.example"
         self.home.mkdir(parents=True)
         self.description, self.written = self.home / "exchange.toml", self.home / "deployment"
-        self.node_hosts, self.institutions = list(ADDRESSES), ""
+        self.node_hosts, self.institutions, self.fee = list(ADDRESSES), "", ""
         self.settings, self.chain, self.portal_settings = "one_person_pilot = true", 'switches = ["all"]', ""
         for address in ADDRESSES.values():
             machine.authority.issue(address, address)
@@ -42,10 +42,11 @@ class Exchange(Party):
         for host, address in ADDRESSES.items():
             node = f'address = "{address}"\nnode = "{address}:{NODE_PORT}"\n' * (host in self.node_hosts)
             hosts += f"[hosts.{host}]\n{node}{services[host]}\n"
+        fee = f'fee = "{self.fee}"\n' if self.fee else ""
         self.description.write_text(
             f'{self.settings}\nemail = "{SENDER}"\nchain = {{origin = "ledger.exchange.example/main", {self.chain}}}\n'
             f'certificates.directory = "{self.machine.authority.directory}"\nbackup.repository = "/mnt/backup"\n'
-            f'[exchange]\nname = "exchange"\noid = "{self.oid}"\nregistrar_code = "EX"\n'
+            f'[exchange]\nname = "exchange"\noid = "{self.oid}"\nregistrar_code = "EX"\n{fee}'
             f'kinds = ["registrar", "bank", "arbitrator"]\n{hosts}{self.institutions}'
             f"[portal]\n{self.mail.settings(ca_file=self.machine.authority.certificate)}\n{self.portal_settings}"
         )

@@ -80,7 +80,7 @@ export async function signStatement(page: Page): Promise<number> {
 /** The second clerk opens a batch of deposits, or of payouts, from To do. */
 export async function openTransfers(page: Page, kind: "deposits" | "payouts"): Promise<void> {
   await openPage(page, "#/tasks");
-  const row = page.locator("tr", { hasText: kind === "deposits" ? /deposit|入金/i : /payout|出金/i });
+  const row = page.locator("tr", { hasText: kind === "deposits" ? /deposit|入金/i : /pay ?out|出金/i });
   await row.locator("a[href^='#/inbox/']").first().click();
   await page
     .locator(".facts")

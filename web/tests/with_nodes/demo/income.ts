@@ -128,7 +128,6 @@ export default function tests(): void {
       .getByLabel("Bank statement")
       .setInputFiles({ name: "march.csv", mimeType: "text/csv", buffer });
     await page.getByRole("heading", { name: "Reconciled" }).waitFor();
-    await picture(page, "month");
   });
 
   /** An admitted buyer, which has one account. Founding members have one at every exchange. */

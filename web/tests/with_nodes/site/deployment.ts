@@ -12,6 +12,8 @@ interface Site
   extends Record<"directory" | "url" | "node" | "connector" | "trust" | "product" | "data", string> {
   oids: Record<"exchange" | "bank" | "seller", string>;
   hasRelease: boolean;
+  /** How far the deployment's clock is ahead. */
+  aheadMs?: number;
 }
 
 const script = join(import.meta.dirname, "../../../../tests/site/run");
@@ -50,6 +52,11 @@ export function useDeployment(prepare?: () => Promise<void>): void {
     Object.assign(site, await act<Site>("describe"));
     return remove;
   }, slowMachineMs);
+}
+
+/** Of a staffed exchange, to a time in China such as "2027-02-02 10:00". Only devices that start later follow it. */
+export async function passTime(until: string): Promise<void> {
+  site.aheadMs = Math.round(1000 * (await act<number>("pass_time", until))) - Date.now();
 }
 
 export const mailsTo = (address: string) => act<string[]>("mails", address);

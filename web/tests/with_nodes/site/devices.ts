@@ -9,7 +9,7 @@ import { presetConnection } from "../people.ts";
 import { site } from "./deployment.ts";
 import { takeLeaks, watchSecrets } from "./secrets.ts";
 
-const { CIRCULA_SCREENSHOTS: screenshots } = process.env;
+const { CIRCULA_SCREENSHOTS: screenshots, CIRCULA_LOCALE: locale = "zh-CN" } = process.env;
 const phone = { width: 390, height: 844 };
 const open = new Map<string, BrowserContext>();
 const errors: string[] = [];
@@ -21,10 +21,11 @@ export async function startDevice(profile: string, options: { locale?: string; u
     executablePath: chromiumPath ?? "",
     args: [...offlineOptions, site.trust],
     viewport: phone,
-    locale: "zh-CN",
+    locale,
     ...options,
   });
   open.set(profile, context);
+  if (site.aheadMs) await context.clock.setSystemTime(Date.now() + site.aheadMs);
   failWhenIdle(context, waitMs);
   context.setDefaultTimeout(waitMs);
   context.on("weberror", (fault) => errors.push(`${profile}: ${fault.error().stack}`));
@@ -45,7 +46,9 @@ export function useDevices(): void {
   afterEach(async ({ task }) => {
     if (task.result?.state === "fail")
       for (const page of [...open.values()].flatMap((context) => context.pages()))
-        process.stderr.write(`${page.url()}\n${await page.locator("main").allInnerTexts()}\n`);
+        process.stderr.write(
+          `${page.url()}\n${await page.locator("main").allInnerTexts()}\n${await page.locator("main details").allTextContents()}\n`,
+        );
     expect(errors.splice(0)).toEqual([]);
   });
   afterAll(async () => {

@@ -47,11 +47,12 @@ interface Options {
   readonly staff?: Staff;
   /** Further lines for the top of the description. */
   readonly settings?: string;
+  readonly fee?: string;
   /** Runs 3 days ago, when one finance key is still enough, and in time for the cooling period of a bank account. */
   readonly earlier?: () => Promise<unknown>;
 }
 
-export function useStaffedExchange({ staff = clerks, settings = "", earlier }: Options = {}): void {
+export function useStaffedExchange({ staff = clerks, settings = "", fee = "", earlier }: Options = {}): void {
   useDeployment(async () => {
     mkdirSync(pathOf(""));
     const browser = await startBrowser();
@@ -62,7 +63,7 @@ export function useStaffedExchange({ staff = clerks, settings = "", earlier }: O
       await createStaffKey(page, id);
     }
     await browser.close();
-    const given = { oid: exchangeOid, settings: `${settings}\n${staffSettings(staff)}` };
+    const given = { oid: exchangeOid, fee, settings: `${settings}\n${staffSettings(staff)}` };
     writeFileSync(join(site.directory, "staff.json"), JSON.stringify(given));
   });
   beforeAll(async () => {
