@@ -395,6 +395,7 @@ TEST_F(BrokenGuarantees, fail_the_audit_for_a_sale_without_its_royalty_or_despit
       execution.change(contract_key(execution.new_id()), 1701, reported, contract);
       proto::EventSettled sale;
       sale.set_contract(id_text(execution.new_id()));
+      sale.set_product(id_text(sold));
       sale.set_gross_minor(100);
       execution.change(event_key(execution.new_id()), 2301, sale, proto::EventState());
     });
