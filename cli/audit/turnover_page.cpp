@@ -121,7 +121,7 @@ class TurnoverPage {
                          const auto& minor_of) {
       json::array cells;
       for (const std::string& currency : currencies)
-        cells.push_back({{"amount", turnover_amount(minor_of(totals.at(currency)), currency)}});
+        cells.push_back(json::object{{"amount", turnover_amount(minor_of(totals.at(currency)), currency)}});
       rows.push_back({{"style", style}, {"kind", kind}, {"label", label}, {"cells", std::move(cells)}});
     };
     constexpr std::size_t kIndirect = std::to_underlying(TurnoverClass::kIndirect);
