@@ -396,6 +396,8 @@ TEST_F(BrokenGuarantees, fail_the_audit_for_a_sale_without_its_royalty_or_despit
       proto::EventSettled sale;
       sale.set_contract(id_text(execution.new_id()));
       sale.set_product(id_text(sold));
+      sale.set_seller(chain_.oid("provider"));
+      sale.set_buyer(chain_.oid("buyer"));
       sale.set_gross_minor(100);
       execution.change(event_key(execution.new_id()), 2301, sale, proto::EventState());
     });
