@@ -44,9 +44,8 @@ void add_finding_messages(boost::json::value& report) {
 // Where the genesis of a node's directory is: given, in it, or beside it.
 Result<std::string> genesis_path(const Arguments& arguments, const std::string& directory) {
   if (arguments.has("genesis")) return arguments.text("genesis");
-  const std::string inside = directory + "/genesis.json";
-  const std::string beside =
-      std::filesystem::path(directory + "/../genesis.json").lexically_normal().string();
+  std::string inside = directory + "/genesis.json";
+  std::string beside = std::filesystem::path(directory + "/../genesis.json").lexically_normal().string();
   if (exists(inside) && exists(beside)) {
     const auto one = read_genesis(inside), other = read_genesis(beside);
     if (!one || !other || one->genesis != other->genesis)
