@@ -138,9 +138,10 @@ Result<std::string> market_text(Names& names, const boost::json::object& report)
     income.push_back({term(row.key()), totals});
   }
   // The ledger keeps one total for each payee, which would add paid and reported amounts.
-  text += reported == term_text("none")
-              ? market_section(tr("Income by role"), std::move(income))
-              : tr("\nIncome by role includes reported sales, so it appears only with --json.\n");
+  if (reported == term_text("none"))
+    text += market_section(tr("Income by role"), std::move(income));
+  else
+    text += tr("\nIncome by role includes reported sales, so it appears only with --json.\n");
   std::size_t omitted = 0;
   for (const auto& row : object_at(report, "venues")) {
     CIRCULA_TRY(const auto section, venue_section(names, row.key(), object_in(row.value())));
