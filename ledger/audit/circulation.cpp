@@ -14,15 +14,15 @@
 namespace circula::ledger {
 namespace {
 
-// Arc i of the graph is arcs[i].
+// Arc i of the graph is given[i].
 struct FlowGraph : lemon::SmartDigraph {
-  explicit FlowGraph(std::span<const FlowArc> arcs) {
-    std::unordered_map<std::uint32_t, Node> nodes;
+  explicit FlowGraph(std::span<const FlowArc> given) {
+    std::unordered_map<std::uint32_t, Node> by_number;
     const auto node = [&](std::uint32_t number) {
-      const auto [found, is_new] = nodes.try_emplace(number);
+      const auto [found, is_new] = by_number.try_emplace(number);
       return is_new ? found->second = addNode() : found->second;
     };
-    for (const FlowArc& arc : arcs) {
+    for (const FlowArc& arc : given) {
       const Node from = node(arc.from);
       addArc(from, node(arc.to));
     }
