@@ -26,6 +26,10 @@ export function actionName(action: string): string {
   return others[action] ?? taskName(action);
 }
 
+/** The money has left once somebody reports the payout, so the row must not tell a second clerk to pay it. */
+export const stepName = ({ next: { action }, approval }: Task) =>
+  actionName(action === "pay" && approval ? "confirm_payout" : action);
+
 export function blockedReason(code: string): string {
   return missingText(code) ?? outcomes[code as Code]?.[language()] ?? code;
 }
@@ -75,10 +79,10 @@ export function taskColumns(tasks: readonly Task[], nowMs: number): [Column<Task
     {
       title: say.task,
       text: (task) =>
-        `${actionName(task.next.action)} ${isDeal(task) ? orderNumber(task) : (applicantOf(task) ?? "")}`,
+        `${stepName(task)} ${isDeal(task) ? orderNumber(task) : (applicantOf(task) ?? "")}`,
       show: (task) => (
         <div>
-          <a href={workAddress(task)}>{actionName(task.next.action)}</a> <TaskBadges task={task} />
+          <a href={workAddress(task)}>{stepName(task)}</a> <TaskBadges task={task} />
           <div class="quiet">
             {[isDeal(task) && orderNumber(task), milestoneOf(task)].filter(Boolean).join(" · ")}
             {task.next.occasion && !task.payment && <Occasion of={task.next.occasion} />}
@@ -125,7 +129,7 @@ export async function tasksCsv(tasks: readonly Task[]): Promise<string> {
     const { id, next, frozen_by, title = id, party = "", amountMinor, currency } = task;
     const blocked = next.blocked ? say.blocked(next.blocked.code) : "";
     const amount = amountMinor ? `${plainAmount(BigInt(amountMinor), currency)} ${currency}` : "";
-    const action = capitalised(actionName(next.action));
+    const action = capitalised(stepName(task));
     const name = action + blocked + (frozen_by ? say.frozen : "");
     const names = await Promise.all([
       task.title && nameOf(titleSubject(title)),

@@ -5,6 +5,7 @@ export const words = inBothLanguages(
     views: { own: "For us", waiting: "Waiting for others", finished: "Finished requests" },
     otherActions: {
       listing_changes: "Approve listing changes",
+      confirm_payout: "Confirm the reported payout",
     },
     paymentRun: "Payment run",
     toPay: (count: number) => `Payouts to pay or confirm: ${count}`,
@@ -60,6 +61,7 @@ export const words = inBothLanguages(
     views: { own: "待我方办理", waiting: "等待他方", finished: "已办结会签" },
     otherActions: {
       listing_changes: "审批挂牌变更",
+      confirm_payout: "复核已付款的出金",
     },
     paymentRun: "付款批次",
     toPay: (count) => `${count} 笔出金待支付或确认`,

@@ -80,7 +80,8 @@ export async function signStatement(page: Page): Promise<number> {
 /** The second clerk opens a batch of deposits, or of payouts, from To do. */
 export async function openTransfers(page: Page, kind: "deposits" | "payouts"): Promise<void> {
   await openPage(page, "#/tasks");
-  const row = page.locator("tr", { hasText: kind === "deposits" ? /deposit|入金/i : /pay ?out|出金/i });
+  const hasText = kind === "deposits" ? /deposit|入金/i : /Confirm the reported payout|复核已付款的出金/;
+  const row = page.locator("tr", { hasText });
   await row.locator("a[href^='#/inbox/']").first().click();
   await page
     .locator(".facts")

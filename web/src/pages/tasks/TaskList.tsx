@@ -9,7 +9,7 @@ import { FilterBar, Select } from "../../components/FilterBar.tsx";
 import { Table } from "../../components/Table.tsx";
 import { daysWaited } from "../../ledger/deal/Wait.tsx";
 import { words as dealWords } from "../../ledger/deal/words.ts";
-import { actionName, taskColumns, tasksCsv } from "../../tasks/columns.tsx";
+import { actionName, stepName, taskColumns, tasksCsv } from "../../tasks/columns.tsx";
 import {
   addressOf,
   awaitsInvoice,
@@ -119,7 +119,7 @@ function SelectableTasks({ tasks, nowMs }: { tasks: readonly Task[]; nowMs: numb
       <div class="option">
         <input
           type="checkbox"
-          aria-label={say.select(tasks.indexOf(task) + 1, actionName(task.next.action))}
+          aria-label={say.select(tasks.indexOf(task) + 1, stepName(task))}
           checked={isSelected}
           disabled={!isSelected && (!eligible.includes(task) || selected.length === maxBatch)}
           onChange={() =>
