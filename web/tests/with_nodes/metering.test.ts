@@ -206,7 +206,7 @@ describe.skipIf(!program || !chromiumPath)(
         "dispute open",
       ]);
       await count.click();
-      expect(await seller.getByLabel("Milestone").inputValue()).toBe("2");
+      expect(await seller.locator("main form").getByLabel("Milestone").inputValue()).toBe("2");
 
       run("exchange-a", "clock advance --by 30d");
       for (const member of ["provider", "buyer"])
