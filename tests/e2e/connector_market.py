@@ -25,6 +25,8 @@ from reverse_proxy import free_port, replaced
 ROOT = Path(__file__).resolve().parents[2]
 GATEWAY = (ROOT / "scripts/packaging/connector-nginx.conf").read_text()
 ENVIRONMENT = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8"}
+# For cap_memory(), which counts mapped bytes. By default, jemalloc keeps an unpredictable amount of freed memory mapped.
+UNMAPPING = {"MALLOC_CONF": "retain:false,dirty_decay_ms:0"}
 ONE_MILESTONE = "--instalment", "100@2026-03-20"
 TLS_HOST = "127.0.0.2"  # a recorded 127.0.0.1 means plain HTTP
 
@@ -230,7 +232,8 @@ class Connector:
     def start(self) -> None:
         with open(self.log, "a") as log:
             command = [circula, "connector", "run", "--home", str(self.home)]
-            self.process = subprocess.Popen(command, env=ENVIRONMENT, stdout=subprocess.PIPE, stderr=log)
+            environment = ENVIRONMENT | (UNMAPPING if self.spare_mib else {})
+            self.process = subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=log)
         assert self.process.stdout
         with self.process.stdout as output:
             assert output.readline().startswith(f"ready http={self.origin} ".encode()), self.log.read_text()

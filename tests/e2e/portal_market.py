@@ -18,7 +18,7 @@ from urllib.parse import quote, urlencode
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from connector_market import ENVIRONMENT, Offer, Seller, ask, await_value, base64url, bearer, cap_memory
+from connector_market import ENVIRONMENT, UNMAPPING, Offer, Seller, ask, await_value, base64url, bearer, cap_memory
 from metered_market import SIDES, metered_market
 from one_node import PATIENCE, circula, run
 from reverse_proxy import free_port
@@ -266,7 +266,8 @@ class Portal:
     def start(self) -> None:
         with open(self.log, "a") as log:
             command = [circula, "portal", "run", "--home", str(self.home)]
-            self.process = subprocess.Popen(command, env=self.environment, stdout=subprocess.PIPE, stderr=log)
+            environment = self.environment | (UNMAPPING if self.spare_mib else {})
+            self.process = subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=log)
         assert self.process.stdout
         with self.process.stdout as output:
             assert output.readline().startswith(b"ready http="), self.log.read_text()
