@@ -220,8 +220,11 @@ class Nodes(MockedTest):
                 reply = self.connector.get("/v1/files/1/a.csv", token)
                 self.assertIn(reply.status, (403, 503))
                 self.assertNotEqual(reply.headers["Circula-Code"], "E_OK")
+        self.mock.respond = self.mock.relay
+        self.connector.await_access(token, "200")
+        # Access after the proven end could only rest on a renewal or an amendment, which this node cannot prove.
         self.mock.alter_entitlements(lambda answer: answer.update(time_ms=str(2**64 - 1)))
-        self.connector.await_access(token, "403 E_LICENCE_INACTIVE")
+        self.connector.await_access(token, "503 E_UNAVAILABLE")
 
     def test_a_kill_around_a_delivery_repeats_nothing(self) -> None:
         offer = self.seller.offer()
