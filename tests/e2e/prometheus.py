@@ -113,7 +113,14 @@ def check_series(server: Prometheus, port: int) -> None:
     assert server.has_data(f'{durations}_bucket{{route="/v1/records"}}')
 
 
-def check_rules(server: Prometheus) -> None:
+def audit_metrics(directory: Path) -> str:
+    """The file that the nightly audit leaves for the node exporter."""
+    file = directory / "audit.prom"
+    run("audit", "-o", file, CIRCULA_HOME=str(directory / "net/homes/regulator"))
+    return file.read_text()
+
+
+def check_rules(server: Prometheus, audited: str) -> None:
     """promtool tests the rules on invented series; here their series must exist."""
     server.wait_for('ALERTS{alertname="CirculaNodeDown", instance="node-2"}')
     server.wait_for('ALERTS{alertname="CirculaNodeUnreachable", about="2"}')
@@ -121,7 +128,10 @@ def check_rules(server: Prometheus) -> None:
     for rule in rules:
         assert rule["health"] != "err", rule
         for selector in re.findall(r"circula_(?!finding|connector|portal|host)\w+(?:{.*?})?", rule["query"]):
-            server.wait_for(selector)
+            if selector.startswith("circula_audit_"):
+                assert f"\n{selector} " in audited, selector
+            else:
+                server.wait_for(selector)
 
 
 def main() -> None:
@@ -144,8 +154,9 @@ def main() -> None:
             server.wait_for("count(circula_records_executed_total > 0) == 2")
             server.wait_for("circula_time_to_finality_seconds_count > 0")
             make_traffic(directory, voter["http_port"])  # rates require an increase between two scrapes
+            audited = audit_metrics(directory)
         check_dashboard(server)
-        check_rules(server)
+        check_rules(server, audited)
         check_series(server, voter["http_port"])
 
 
