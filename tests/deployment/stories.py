@@ -297,7 +297,7 @@ def three_hosts(world: World) -> None:
     operator, database = Operator(world, "exchange"), world.database.database("market")
     feed = '[feed]\ndatabase = "postgresql:///market?host=/run/database&user=admin"'
     count = operator.open_exchange("abc")
-    assert count <= 12
+    assert count < 12, "an exchange with staff also sets the policy"
     passed(f"a website with three voters opens with {count} commands")
     customer = in_browser(operator, "sells")
     assert operator.failed_checks(f"--link '{customer['link']}'") == set()
@@ -374,6 +374,34 @@ def one_host(world: World) -> None:
     uses_the_spare_key(operator)
 
 
+def nightly_audit(world: World) -> None:
+    """Follows the regulator's guide on a sample chain. With only the tarball, it also does the Debian package's part."""
+    regulator, machine, home = Operator(world, "regulator"), world.operator, "/var/lib/circula-audit"
+    machine.run(
+        "mkdir /opt/circula && tar -xf ~admin/circula-*.tar.gz -C /opt/circula --strip-components 1 && "
+        "cp /opt/circula/lib/systemd/system/circula-audit.* /etc/systemd/system && systemctl daemon-reload && "
+        "useradd --system --user-group circula-audit"
+    )
+    prefix = "export PATH=/opt/circula/bin:$PATH CIRCULA_HOME=net/homes/regulator && "
+    regulator.run(f"{prefix}circula up --dir net --voters 1")
+    regulator.follow([prefix + line for line in blocks_under("../guides/audit.md", "Audit every night")[0]])
+    machine.run(
+        f"cp -r ~admin/regulator/circula-audit {home} && cp /opt/circula/share/circula/send {home} && "
+        f"echo AUDIT_MAIL_TO=you@{DOMAIN} >{home}/options && chown -R circula-audit: {home} && "
+        "systemctl enable --now circula-audit.timer"
+    )
+    assert "circula-audit.service" in machine.run("systemctl list-timers")
+
+    metrics, sendmail = "/var/cache/circula-audit/audit.prom", machine.root / "usr/sbin/sendmail"
+    assert "circula_audit_complete 1" in machine.run(f"systemctl start circula-audit && cat {metrics}")
+    assert machine.run(f"stat -c %a {metrics} {home}/audit.html").split() == ["640", "600"]
+    sendmail.write_text(f"#!/bin/sh\ncat >{home}/mail\n")
+    sendmail.chmod(0o755)
+    regulator.run(f"{prefix}circula down --dir net")
+    assert f"To: you@{DOMAIN}" in machine.run(f"! systemctl start circula-audit && cat {home}/mail")
+    passed("the nightly audit runs under systemd, and reports its failure by mail")
+
+
 def main(directory: Path, image: Path, tarball: Path, story: str) -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     with World(directory, image, tarball) as world, ThreadingUnixStreamServer(
@@ -393,6 +421,8 @@ def main(directory: Path, image: Path, tarball: Path, story: str) -> None:
                 world.machines[machine].destroy()
         if story in ("all", "one"):
             one_host(world)
+        if story in ("all", "audit"):
+            nightly_audit(world)
 
 
 if __name__ == "__main__":
