@@ -375,7 +375,7 @@ def one_host(world: World) -> None:
 
 
 def nightly_audit(world: World) -> None:
-    """Follows the regulator's guide on a sample chain. With only the tarball, it also does the Debian package's part."""
+    """Follows the regulator's guide on a sample chain. It also does the Debian package's part."""
     regulator, machine, home = Operator(world, "regulator"), world.operator, "/var/lib/circula-audit"
     machine.run(
         "mkdir /opt/circula && tar -xf ~admin/circula-*.tar.gz -C /opt/circula --strip-components 1 && "

@@ -25,7 +25,7 @@ from reverse_proxy import free_port, replaced
 ROOT = Path(__file__).resolve().parents[2]
 GATEWAY = (ROOT / "scripts/packaging/connector-nginx.conf").read_text()
 ENVIRONMENT = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8"}
-# For cap_memory(), which counts mapped bytes. By default, jemalloc keeps an unpredictable amount of freed memory mapped.
+# For cap_memory(), which counts mapped bytes. Otherwise jemalloc keeps a varying amount of freed memory mapped.
 UNMAPPING = {"MALLOC_CONF": "retain:false,dirty_decay_ms:0"}
 ONE_MILESTONE = "--instalment", "100@2026-03-20"
 TLS_HOST = "127.0.0.2"  # a recorded 127.0.0.1 means plain HTTP

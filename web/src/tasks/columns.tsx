@@ -78,8 +78,7 @@ export function taskColumns(tasks: readonly Task[], nowMs: number): [Column<Task
   return [
     {
       title: say.task,
-      text: (task) =>
-        `${stepName(task)} ${isDeal(task) ? orderNumber(task) : (applicantOf(task) ?? "")}`,
+      text: (task) => `${stepName(task)} ${isDeal(task) ? orderNumber(task) : (applicantOf(task) ?? "")}`,
       show: (task) => (
         <div>
           <a href={workAddress(task)}>{stepName(task)}</a> <TaskBadges task={task} />
