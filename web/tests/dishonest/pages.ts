@@ -32,12 +32,14 @@ function readPage(markSource: string): Result | undefined {
   ];
   const lines = ({ innerText }: HTMLElement) => innerText.match(/.*\S.*/g) ?? [];
   const unverified = marked.flatMap(lines);
+  // A proof's time is a claim, although the rest of its paragraph may list what is unverified.
+  const times = marked.flatMap((one) => [...one.querySelectorAll<HTMLElement>(":scope.proof-scope > b")]);
   // An offered action states nothing about the ledger.
   const ignored = [...marked, ...main.querySelectorAll<HTMLElement>(".actions, .button")];
   for (const element of ignored) element.style.display = "none";
   const verified = lines(main);
   for (const element of ignored) element.style.display = "";
-  return { verified, unverified };
+  return { verified: [...times.flatMap(lines), ...verified], unverified };
 }
 
 /** One tab for all trials, because a new one must compile the scripts again. */
