@@ -201,9 +201,10 @@ Result<int> move(Shell& shell, const Arguments& arguments) {
     CIRCULA_TRY(found_home(home, directory));
   }
   CIRCULA_TRY(auto moved, move_key(home, name, other));
-  shell.answer("key", key_json(moved),
-               tr("Moved the key {} from {} to {}\n  To sign with it: {}\n", name, home.path("keys"),
-                  moved.path, shell.terminal().command({"sign", "FILE", "--home", directory})));
+  std::string text = tr("Moved the key {} from {} to {}\n", name, home.path("keys"), moved.path);
+  if (moved.usage != "audit")
+    text += tr("  To sign with it: {}\n", shell.terminal().command({"sign", "FILE", "--home", directory}));
+  shell.answer("key", key_json(moved), text);
   return 0;
 }
 

@@ -412,6 +412,16 @@ TEST_F(Founding, a_key_moves_to_the_home_of_another_person) {
   EXPECT_EQ(run({"key", "move", "node", at("li"), "--home", at("a")}).exit, 9) << "no person's key";
 }
 
+TEST_F(Founding, only_a_moved_key_that_can_sign_is_offered_for_signing) {
+  init_members();
+  ASSERT_EQ(run({"key", "new", "nightly", "--usage", "audit", "--home", at("a")}).exit, 0);
+  for (const std::string name : {"nightly", "finance-2"}) {
+    const CommandRun moved = run({"key", "move", name, at("li"), "--home", at("a")});
+    ASSERT_EQ(moved.exit, 0) << moved.err;
+    EXPECT_EQ(moved.out.contains("To sign with it"), name != "nightly") << moved.out;
+  }
+}
+
 TEST_F(Founding, takes_only_addresses_that_others_can_call) {
   const auto with_address = [&](const std::string& address) {
     return run({"org", "init", "--home", at("a"), "--name", "A", "--oid", test_oid(1), "--kind", "exchange",
