@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """Taking back a folder's revisions and unused uploads, ordinary layouts, and the limits of large folders."""
+import json
 import os
 import shutil
 import time
@@ -158,9 +159,11 @@ class Hosted(HostingTest):
         many = {f"{n:06}": b"" for n in range(200_000)}
         long = {f"{n:0189}": b"" for n in range(40 * 4096)}  # lines of 256 bytes
         longer = {name + "0" * (n == 0): b"" for n, name in enumerate(long)}
-        trees = many | {"z": b""}, many, longer, long
-        outcomes = [seller.commit(seller.statement(tree), tree).outcome for tree in trees]
-        self.assertEqual(outcomes, ["422 E_LIMIT", "200"] * 2)
+        for too_large, largest in (many | {"z": b""}, many), (longer, long):
+            self.assertEqual(seller.commit(seller.statement(too_large), too_large).outcome, "422 E_LIMIT")
+            signed = seller.statement(largest)
+            self.assertIn(seller.commit(signed, largest).outcome, ("200", "504"))  # a slow host finishes later
+            await_value(lambda: json.loads(seller.ask("GET", "/v1/revisions").body).get("statement"), signed.decode())
 
 
 if __name__ == "__main__":

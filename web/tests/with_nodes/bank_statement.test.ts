@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { program } from "../../../sdk/js/tests/client/rehearsal.ts";
 import { barriers, chromiumPath, slowMachineMs } from "../browser.ts";
+import { downloaded } from "../figures.ts";
 import {
   assignPayer,
   markReturned,
@@ -149,6 +150,9 @@ describe.skipIf(!program || !chromiumPath)(
       await openTransfers(second, "deposits");
       await row(second, /沿用门户保存的指定.*D5/);
       await confirm(second);
+      await openPage(second, "#/tasks");
+      const toDo = await downloaded(second.getByRole("button", { name: "下载 CSV" }).first());
+      expect(toDo.match(/确认出金|复核已付款的出金/g)).toEqual(["复核已付款的出金", "复核已付款的出金"]);
       await openTransfers(second, "payouts");
       await row(second, /出金退回.*50\.00.*P2/);
       await signTransfers(second, "payouts");
