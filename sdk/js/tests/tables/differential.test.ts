@@ -58,10 +58,10 @@ function comparable(lines: readonly string[], sdkLines: readonly string[]): stri
 
 function expectAgreement(given: readonly Input[]): void {
   // The two libraries may detect different encodings in damaged text.
-  const mutants = given.map((input) => ({
-    ...input,
-    encoding: input.encoding || (input.bytes[1] === 0 ? "utf-16le" : "utf-8"),
-  }));
+  const mutants = given.map((input) => {
+    const encoding = input.encoding || (input.bytes[1] === 0 ? "utf-16le" : "utf-8");
+    return { ...input, encoding, profile: { encoding, ...input.profile } };
+  });
   const fromBinary = readWithBinary(mutants);
   for (const [at, ours] of readWithSdk(mutants).entries()) {
     for (const part of ["tables", "statement"] satisfies (keyof Outcome)[]) {
