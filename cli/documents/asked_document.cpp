@@ -6,6 +6,7 @@
 #include "cli/proofs/node_histories.h"
 #include "client/nodes/subject_path.h"
 #include "client/proofs/current_checkpoint.h"
+#include "client/proofs/current_voters.h"
 #include "client/proofs/proven_answer.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -102,9 +103,10 @@ Result<int> state_document(Shell& shell, NodeClient& client, Names& names, const
 }
 
 Result<int> record_document(Shell& shell, NodeClient& client, const std::string& id) {
-  CIRCULA_TRY(auto receipt, client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
-  CIRCULA_TRY(check_receipt_of(client, receipt, id));
-  return print_document(shell, client, {std::move(receipt)});
+  const auto check = [&](const std::string& text) { return check_receipt_of(client, text, id); };
+  CIRCULA_TRY(auto receipt, fetch_checked(client, "/v1/records/" + id + "/receipt?wait_ms=10000", check));
+  CIRCULA_TRY(std::move(receipt.verdict));
+  return print_document(shell, client, {std::move(receipt.text)});
 }
 
 }  // namespace circula::cli

@@ -24,6 +24,7 @@
 #include "client/nodes/names.h"
 #include "client/nodes/subject_path.h"
 #include "client/proofs/current_checkpoint.h"
+#include "client/proofs/current_voters.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/date_text.h"
 #include "client/text/language.h"
@@ -173,17 +174,16 @@ Result<int> show(Shell& shell, const Arguments& arguments) {
   return 0;
 }
 
-struct Fetched {
-  std::string text;
-  Result<void> checked;  // with a trust policy
-};
+using Fetched = CheckedProof<Result<void>>;  // without a trust policy, nothing is checked
 
 Result<Fetched> fetch_proof(Reading& reading, Names& names, const Arguments& arguments,
                             const std::optional<crypto::Policy>& policy) {
   const std::string id = arguments.id("ID");
   if (is_record_id(id)) {
-    CIRCULA_TRY(auto receipt, reading.client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000"));
-    return Fetched{receipt, policy ? check_receipt_of(reading.client, receipt, id) : Result<void>{}};
+    const auto check = [&](const std::string& text) {
+      return policy ? check_receipt_of(reading.client, text, id) : Result<void>{};
+    };
+    return fetch_checked(reading.client, "/v1/records/" + id + "/receipt?wait_ms=10000", check);
   }
   CIRCULA_TRY(auto path, subject_path(names, id, arguments.text("right")));
   CIRCULA_TRY(auto question, proof_question(arguments));
@@ -208,7 +208,7 @@ Result<int> proof(Shell& shell, const Arguments& typed) {
                  file + "\n" + details_path(file) + tr("  (proofs of the names and times)\n") +
                      tr("  Verify both offline: {}\n", shell.next_command({"verify", file})));
   }
-  if (!fetched.checked) return fetched.checked.error();
+  if (!fetched.verdict) return fetched.verdict.error();
   return 0;
 }
 

@@ -17,6 +17,7 @@
 #include "client/home/key_store.h"
 #include "client/nodes/responses.h"
 #include "client/proofs/current_checkpoint.h"
+#include "client/proofs/current_voters.h"
 #include "client/proofs/proven_answer.h"
 #include "client/text/columns.h"
 #include "client/text/language.h"
@@ -75,7 +76,7 @@ std::optional<Code> outcome_in(api::RecordOutcome row) {
 // else or nothing; other errors when nobody here can tell, as after a recovery that the user has not accepted.
 Result<void> check_receipt(NodeClient& client, const std::string& text, boost::json::object& row) {
   CIRCULA_TRY(const auto receipt, proven_receipt(client, text));
-  const Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
+  Error another = error(Code::E_PROOF, "the receipt is for another record or outcome");
   if (crypto::to_hex(crypto::leaf_hash(receipt.record).view()) != text_at(row, "record")) return another;
   row["index"] = std::to_string(receipt.proof.index);
   // A replayed record was decided before, and keeps that outcome.
@@ -107,15 +108,17 @@ Result<bool> keep_receipts(Shell& shell, NodeClient& client, const Home& home,
     }
     if (last_only && at + 1 < envelope.records().size()) continue;
     const std::string id = text_at(row, "record");
-    auto fetched = client.get_text("/v1/records/" + id + "/receipt?wait_ms=10000", Freshness::kAny);
+    const auto fetched = fetch_checked(
+        client, "/v1/records/" + id + "/receipt?wait_ms=10000",
+        [&](const std::string& text) { return check_receipt(client, text, row); }, Freshness::kAny);
     if (!fetched && fetched.error().code == Code::E_WITHHELD) {
       row["verified"] = is_settled = false;
       row["not_verified"] = fetched.error().detail.text();
       row.erase("receipt");
       continue;
     }
-    CIRCULA_TRY(const auto receipt, std::move(fetched));
-    const auto proven = check_receipt(client, receipt, row);
+    if (!fetched) return fetched.error();
+    const auto& [receipt, proven] = *fetched;
     if (!proven && proven.error().code == Code::E_PROOF) return proven.error();
     // Others vote by now than the trust policy says, or the node makes it up.
     if (!proven && shell.policy_path()) is_settled = false;
@@ -357,7 +360,7 @@ Result<int> submit_draft(Shell& shell, NodeClient& client, const DraftFile& draf
   Telling telling = telling_of(names);
   telling.texts = options.typed;
   const bool is_on_screen =
-      options.reviewed && shell.terminal().folds_errors() && !shell.terminal().style().quiet;
+      options.reviewed && shell.terminal().is_watched() && !shell.terminal().style().quiet;
   if (!is_on_screen || shell.json() || !outcome_of(sent.answer))
     add_words(*entry.envelope, telling, sent.answer);
   const std::string text = submission_text(shell.terminal(), home, sent.answer);

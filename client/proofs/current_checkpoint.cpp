@@ -75,9 +75,12 @@ Error forked_from(std::uint64_t seen_size) {
 Result<FetchedBundle> fetch_bundle(NodeClient& client, const ledger::SubjectKey& subject,
                                    const ledger::BundleQuestion& question, const crypto::Policy& policy,
                                    Freshness freshness) {
-  CIRCULA_TRY(auto text, client.get_text("/v1/proofs/" + subject + proof_query(question), freshness));
-  auto verdict = verify_current(client, ledger::verify_answer, text, policy, subject, question);
-  return FetchedBundle{std::move(text), std::move(verdict)};
+  const auto verify = [&](const std::string& text) {
+    return verify_current(client, ledger::verify_answer, text, policy, subject, question);
+  };
+  CIRCULA_TRY(auto fetched,
+              fetch_checked(client, "/v1/proofs/" + subject + proof_query(question), verify, freshness));
+  return FetchedBundle{std::move(fetched.text), std::move(fetched.verdict)};
 }
 
 // Checks one bundle.

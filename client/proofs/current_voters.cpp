@@ -32,8 +32,7 @@ Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std
   CIRCULA_TRY(const auto path, context.policy_path());
   CIRCULA_TRY(const auto text, context.policy_text());
   CIRCULA_TRY(const auto history, fetch_voter_history(client, home, path, checkpoint));
-  const Error outdated =
-      error(Code::E_UNAVAILABLE, "the node's checkpoint is from before a change of voters");
+  Error outdated = error(Code::E_UNAVAILABLE, "the node's checkpoint is from before a change of voters");
   if (history.ends_before(text)) return outdated;
   if (!history.includes(policy)) return {};
   const RequiredWitnesses witnesses = required_witnesses(policy);

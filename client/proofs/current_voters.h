@@ -6,6 +6,7 @@
 
 #include "client/nodes/node_client.h"
 #include "client/proofs/policy_file.h"
+#include "crypto/try.h"
 #include "ledger/proof/bundle.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/trust_policy.h"
@@ -49,6 +50,28 @@ void poll_voters(NodeClient& client);
   if (!current || current->format() == policy.format()) return verdict;
   auto second = verify(text, *current, more...);
   return second.good() ? std::move(second) : std::move(verdict);
+}
+
+template <class Verdict>
+struct CheckedProof {
+  std::string text;
+  Verdict verdict;
+};
+
+// Fetches a proof and calls `check` with it. Voters may hand over in between, so that the check renews the policy past
+// those who signed. The proof is then fetched once more.
+template <class Check>
+[[nodiscard]] Result<CheckedProof<std::invoke_result_t<Check, const std::string&>>> fetch_checked(
+    NodeClient& client, const std::string& target, const Check& check,
+    Freshness freshness = Freshness::kCurrent) {
+  for (bool is_last = false;; is_last = true) {
+    const auto before = client.context().policy_text();
+    CIRCULA_TRY(auto text, client.get_text(target, freshness));
+    auto verdict = check(text);
+    const auto after = client.context().policy_text();
+    if (is_last || !before || !after || *before == *after)
+      return CheckedProof{std::move(text), std::move(verdict)};
+  }
 }
 
 }  // namespace circula::cli

@@ -287,6 +287,26 @@ TEST_F(LyingNode, cannot_make_a_command_follow_voters_to_whom_nobody_handed_over
   EXPECT_EQ(ledger::test::read_text(policy_), trusted);
 }
 
+// The voters who signed the first proof are neither those of the old policy nor those of the renewed one.
+TEST_F(LyingNode, is_asked_again_for_a_proof_whose_voters_have_handed_over_meanwhile) {
+  const std::string id = record(registration("member", 600));
+  const ledger::testing::TestChain earlier({.voters = 7});
+  for (const std::string& proven : {id, "org/" + chain.oid("buyer")}) {
+    ledger::test::write_text(policy_,
+                             ledger::policy_file(chain.genesis(), earlier.genesis().configuration()));
+    std::atomic<bool> is_renewed = false;
+    alter_ = [&](const std::string& path, Response& response) {
+      if (path == "/v1/voters" && !is_renewed.exchange(true))
+        ledger::test::write_text(policy_, ledger::policy_file(chain.genesis()));
+      if (const auto at = response.body.rfind("/node/1 "); !is_renewed && at != std::string::npos)
+        response.body.replace(at, 8, "/node/9 ");
+    };
+    const CommandRun proof = ask({"proof", proven, "-o", scratch_ / ("proof-" + proven.substr(0, 3))});
+    EXPECT_EQ(proof.exit, 0) << proof.err;
+    EXPECT_TRUE(is_renewed);
+  }
+}
+
 TEST_F(LyingNode, that_cannot_look_is_not_taken_to_have_found_nothing) {
   rename("buyer", 1);
   alter("/v1/tasks", [](boost::json::object& answer) { answer.erase("subjects"); });
