@@ -15,6 +15,7 @@
 #include "cli/shell/command.h"
 #include "cli/shell/shell.h"
 #include "client/files/local_file.h"
+#include "client/home/progress_notes.h"
 #include "client/proofs/current_checkpoint.h"
 #include "client/text/amount.h"
 #include "client/text/language.h"
@@ -126,10 +127,8 @@ std::string link_target(const std::string& path) {
 Result<ledger::AuditOptions> audit_options(Shell& shell, const Arguments& arguments) {
   ledger::AuditOptions options;
   CIRCULA_TRY(options.turnover, turnover_question(shell, arguments));
-  options.progress = [&shell, done = std::uint64_t{0}](std::uint64_t height) mutable {
-    constexpr std::uint64_t kEvery = 10'000;
-    if (height / kEvery != std::exchange(done, height) / kEvery)
-      shell.terminal().note(tr("block {}", height));
+  options.progress = [notes = ProgressNotes(shell)](std::uint64_t height) mutable {
+    notes.tell([height] { return tr("block {}", height); });
   };
   options.on_no_scratch = [&shell](const std::string& directory) {
     shell.terminal().note(

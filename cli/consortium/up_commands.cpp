@@ -1,4 +1,5 @@
 // up, down: a whole consortium on this machine (cli/consortium/cluster.h).
+#include <re2/re2.h>
 #include <sys/wait.h>
 
 #include <algorithm>
@@ -13,6 +14,7 @@
 #include "cli/shell/shell.h"
 #include "cli/shell/time_option.h"
 #include "client/files/local_file.h"
+#include "client/home/progress_notes.h"
 #include "client/nodes/node_client.h"
 #include "client/nodes/responses.h"
 #include "client/text/columns.h"
@@ -128,10 +130,21 @@ Result<bool> is_ready(Shell& shell, const Cluster& cluster, const ClusterNode& n
   return members && status->voters_up() + status->learners_up() >= *members;
 }
 
+// A line of progress, if the end of the log says that the node is executing its stored blocks.
+std::string replay_progress(const Cluster& cluster, const ClusterNode& node) {
+  static const RE2 event(R"((?s).*executes_what_is_final.*height\D+(\d+)\D+(\d+)[^\n]*\n?)");
+  std::string height, last;
+  if (!RE2::FullMatch(last_lines(log_file(cluster, node)), event, &height, &last)) return {};
+  return tr("Node {} is replaying its chain: block {} of {}", node.id, height, last);
+}
+
 // The leader's node id, when every node is ready and sees all others. E_CONNECT when one could not listen.
 Result<std::uint64_t> wait_until_ready(Shell& shell, const Cluster& cluster, const Started& started,
                                        const std::vector<ClusterNode>& begun) {
-  const auto deadline = Clock::now() + kReadyTimeout;
+  auto deadline = Clock::now() + kReadyTimeout;
+  ProgressNotes notes(shell);
+  std::string replayed;
+  auto next_look = Clock::now();
   std::size_t ready = 0;
   while (ready < cluster.nodes.size()) {
     if (interrupted()) return error(Code::E_UNAVAILABLE, "interrupted");
@@ -144,6 +157,14 @@ Result<std::uint64_t> wait_until_ready(Shell& shell, const Cluster& cluster, con
     if (is_next) {
       ++ready;
       continue;
+    }
+    if (Clock::now() > next_look) {
+      next_look = Clock::now() + std::chrono::seconds(1);
+      const std::string line = replay_progress(cluster, cluster.nodes[ready]);
+      if (!line.empty() && line != std::exchange(replayed, line)) {
+        notes.tell([&] { return replayed; });
+        deadline = Clock::now() + kReadyTimeout;
+      }
     }
     if (Clock::now() > deadline) {
       const ClusterNode& late = cluster.nodes[ready];

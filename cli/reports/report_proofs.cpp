@@ -36,6 +36,7 @@ Result<ledger::Period> reporting_year(NodeClient& client, const Arguments& argum
 
 Result<const ledger::BundleVerdict*> ReportProofs::operator()(const ledger::SubjectKey& key,
                                                               const ledger::BundleQuestion& question) {
+  progress_.tell([this] { return tr("Verifying: {} proofs so far", verdicts_.size()); });
   CIRCULA_TRY(auto fetched, current_bundle(client_, key, question, policy_));
   const auto& verdict = verdicts_.emplace_back(std::move(fetched.verdict));
   CIRCULA_TRY(verdict.result());

@@ -6,6 +6,7 @@
 
 #include "cli/documents/document.h"
 #include "cli/proofs/proven_content.h"
+#include "client/home/progress_notes.h"
 
 namespace circula::cli {
 
@@ -54,6 +55,7 @@ class ReportProofs {
   const crypto::Policy& policy_;
   std::deque<ledger::BundleVerdict> verdicts_;
   std::vector<std::string> texts_;
+  ProgressNotes progress_{client_.context()};
   bool has_changed_ = false;
 };
 

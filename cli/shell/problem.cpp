@@ -54,7 +54,7 @@ UserMessage remedy(const ledger::OutcomeRow& row, const ledger::Error& error, st
 // A sentence may repeat what somebody wrote.
 std::string problem_row(std::string_view sentence, const Terminal& terminal) {
   constexpr std::size_t kMargin = 2;
-  const std::string row = terminal.folds_errors()
+  const std::string row = terminal.is_watched()
                               ? advice_rows(sentence, {kMargin, 2 * kMargin, terminal.width()})
                               : shown_sentence(sentence);
   return std::string(kMargin, ' ') + row + "\n";

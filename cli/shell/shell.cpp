@@ -118,7 +118,7 @@ Result<std::string> Shell::url() {
 }
 
 Result<std::string> Shell::operator_url() {
-  if (const std::string given = setting("url", "CIRCULA_OPERATOR_URL"); !given.empty()) return given;
+  if (std::string given = setting("url", "CIRCULA_OPERATOR_URL"); !given.empty()) return given;
   CIRCULA_TRY(auto opened, home());
   if (!opened.settings.operator_url.empty()) return opened.settings.operator_url;
   return error(Code::E_USAGE,
@@ -127,7 +127,7 @@ Result<std::string> Shell::operator_url() {
 }
 
 Result<std::string> Shell::policy_path() {
-  if (const std::string given = setting("policy", "CIRCULA_POLICY"); !given.empty()) return given;
+  if (std::string given = setting("policy", "CIRCULA_POLICY"); !given.empty()) return given;
   CIRCULA_TRY(auto opened, home());
   if (!opened.settings.policy.empty()) return opened.resolve(opened.settings.policy);
   return error(Code::E_USAGE, "no trust policy is configured; use --policy FILE");

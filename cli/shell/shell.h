@@ -64,6 +64,7 @@ class Shell final : public ClientContext {
   [[nodiscard]] bool has_passphrase_source() const;
   // A command that comes next, to be pasted: in the home and context that this one was given.
   [[nodiscard]] std::string next_command(std::vector<std::string> words) const override;
+  [[nodiscard]] bool shows_progress() const override { return terminal_.is_watched(); }
   void note(std::string_view line) override { terminal_.note(line); }
   void warn(std::string_view text) override { terminal_.complain(text); }
   void report_new_voters(const std::string& policy_file, bool is_saved,

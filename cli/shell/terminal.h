@@ -58,8 +58,8 @@ class Terminal {
 
   // In which text that others wrote is folded.
   [[nodiscard]] std::size_t width() const { return streams_.columns; }
-  // Errors are folded for people only: logs are searched for whole sentences.
-  [[nodiscard]] bool folds_errors() const { return streams_.err_is_terminal; }
+  // Whether a person reads standard error. Only then are errors folded: logs are searched for whole sentences.
+  [[nodiscard]] bool is_watched() const { return streams_.err_is_terminal; }
 
   // A command of this program to paste into a shell as it stands.
   [[nodiscard]] std::string command(const std::vector<std::string>& words) const;

@@ -32,6 +32,7 @@ class ClientContext {
   [[nodiscard]] virtual Result<std::string> new_passphrase() { return passphrase(); }
   // A command to suggest, for this home.
   [[nodiscard]] virtual std::string next_command(std::vector<std::string> words) const = 0;
+  [[nodiscard]] virtual bool shows_progress() const { return false; }
   virtual void note(std::string_view line) = 0;
   virtual void warn(std::string_view text) = 0;
   // `majority_handovers`: the heights of the changes that lacked a quorum.

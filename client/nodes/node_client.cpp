@@ -7,6 +7,7 @@
 #include <map>
 #include <thread>
 
+#include "client/home/progress_notes.h"
 #include "client/nodes/responses.h"
 #include "client/nodes/subjects.h"
 #include "client/nodes/witness_policy.h"
@@ -418,13 +419,16 @@ Result<boost::json::object> NodeClient::post_bytes(const std::string& target, cr
 Result<void> NodeClient::each_page(const std::string& target, std::string_view list,
                                    const std::function<Result<void>(boost::json::array)>& visit) {
   std::string next = target;
-  const Error malformed = error(Code::E_UNAVAILABLE, "the node sent a malformed list");
-  for (std::size_t pages = 0; !next.empty(); ++pages) {
+  Error malformed = error(Code::E_UNAVAILABLE, "the node sent a malformed list");
+  ProgressNotes progress(*context_);
+  for (std::size_t pages = 0, rows = 0; !next.empty(); ++pages) {
+    progress.tell([&] { return tr("Reading: {} rows so far", rows); });
     CIRCULA_TRY(auto page, get(next));
     boost::json::array* items = page[list].if_array();
     if (items == nullptr || pages == kPagesMax ||
         !std::ranges::all_of(*items, &boost::json::value::is_object))
       return malformed;
+    rows += items->size();
     CIRCULA_TRY(visit(std::move(*items)));
     next = text_at(page, "next");
   }

@@ -1,7 +1,9 @@
 #include "client/proofs/proven_entries.h"
 
+#include "client/home/progress_notes.h"
 #include "client/proofs/current_checkpoint.h"
 #include "client/proofs/current_voters.h"
+#include "client/text/language.h"
 #include "crypto/try.h"
 
 namespace circula::cli {
@@ -20,23 +22,30 @@ Result<ledger::EntryProofs> checked_entries(NodeClient& client, std::string_view
 
 Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& question,
                                  const std::optional<crypto::Policy>& policy, const VisitEntries& visit) {
-  const Error other = error(Code::E_PROOF, "the node proved other entries than the requested ones");
+  Error other = error(Code::E_PROOF, "the node proved other entries than the requested ones");
   const auto end = question.indexes.end();
   const std::uint64_t height = question.height.value_or(0);
   bool needs_block = question.height.has_value();
+  ProgressNotes progress(client.context());
   for (auto next = question.indexes.begin(); next != end || needs_block; needs_block = false) {
+    progress.tell([&] {
+      return tr("Verifying: {} of {} log entries", std::distance(question.indexes.begin(), next),
+                question.indexes.size());
+    });
     std::string target = "/v1/receipts?with=" + std::string(ledger::to_string(question.detail));
     if (needs_block) target += "&height=" + std::to_string(height);
     std::size_t count = 0;
     for (auto index = next; index != end && count < ledger::kEntryProofsMax; ++index, ++count)
       target += (count == 0 ? "&entries=" : ",") + std::to_string(*index);
-    auto response = client.get_text(target);
+    auto response = fetch_checked(
+        client, target, [&](const std::string& text) { return checked_entries(client, text, policy); });
     if (!response && response.error().code == Code::E_NO_ROUTE)
       return error(
           Code::E_NO_ROUTE,
           "this node cannot prove log entries; upgrade it to version 0.6.0, or choose another with --url");
-    CIRCULA_TRY(auto text, std::move(response));
-    CIRCULA_TRY(auto proofs, checked_entries(client, text, policy));
+    if (!response) return response.error();
+    std::string& text = response->text;
+    CIRCULA_TRY(auto proofs, std::move(response->verdict));
     if (proofs.detail != question.detail || (needs_block && !proofs.blocks.contains(height)) ||
         (count > 0 && proofs.entries.empty()))
       return other;

@@ -5,9 +5,28 @@
 #include <cerrno>
 #include <sstream>
 #include <streambuf>
+#include <thread>
+
+#include "cli/shell/shell.h"
+#include "client/home/progress_notes.h"
 
 namespace circula::cli::testing {
 namespace {
+
+TEST(ProgressNotes, reach_a_terminal_after_two_seconds_and_never_a_log) {
+  std::istringstream in;
+  std::ostringstream out, screen, log;
+  Terminal watched{Streams{.in = in, .out = out, .err = screen, .err_is_terminal = true}};
+  Terminal logged{Streams{in, out, log}};
+  const auto no_variables = [](const std::string&) { return std::nullopt; };
+  const Arguments globals;
+  Shell person(watched, no_variables, globals), script(logged, no_variables, globals);
+  std::array notes{ProgressNotes(person), ProgressNotes(script)};
+  std::this_thread::sleep_for(std::chrono::milliseconds(2'010));
+  for (ProgressNotes& one : notes) one.tell([] { return "halfway"; });
+  EXPECT_EQ(screen.str(), "halfway\n");
+  EXPECT_EQ(log.str(), "");
+}
 
 // Every write fails like one to a pipe (or a disk) in the state that errno names.
 class BrokenBuffer : public std::streambuf {
