@@ -5,6 +5,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/known_signatures.h"
 #include "crypto/utf8.h"
 
 namespace circula::crypto {
@@ -95,7 +96,7 @@ Result<VerifierKey> VerifierKey::parse(std::string_view text) {
   const auto key =
       to_fixed<PublicKey>(Bytes(bytes->begin() + 1, bytes->end()), UserMessage("verifier key of {}", name));
   if (!key) return key.error();
-  const VerifierKey parsed{std::string(name), static_cast<SignatureType>(bytes->front()), *key};
+  VerifierKey parsed{std::string(name), static_cast<SignatureType>(bytes->front()), *key};
   if (const std::string id = hex8(parsed.id()); text.substr(first + 1, second - first - 1) != id) {
     return malformed(UserMessage("verifier key of {}: expected id {}, found {}", parsed.name, id,
                                  text.substr(first + 1, second - first - 1)));
@@ -219,7 +220,7 @@ Result<std::vector<NoteSigner>> verify_note(const Note& note, std::span<const Ve
   std::vector<VerifyJob> jobs;
   for (const Claim& claim : claims)
     jobs.push_back({keys[claim.key].key, as_bytes(claim.message), claim.signature});
-  const std::vector<bool> verdicts = verify_batch(jobs);
+  const std::vector<bool> verdicts = verify_or_recall(jobs);
   std::map<std::size_t, std::uint64_t> signers;  // key number to newest time
   for (std::size_t i = 0; i < claims.size(); ++i) {
     if (!verdicts[i]) {

@@ -188,12 +188,14 @@ class StoryReader {
                                                    {"to", "holders"},
                                                    {"reg_order", "reg_order"},
                                                    {"pledge", "pledge"}});
-    for (StoryEvent& other : story_.events) {
+    const std::string order = text_at(facts, "reg_order");
+    // Transfers are many, and refer to no other event.
+    for (StoryEvent& other : line.seq == 0 || !order.empty() ? story_.events : std::span<StoryEvent>()) {
       if (other.kind == "opened" && line.seq == 0 && other.facts.at("to") == facts.at("to")) {
         other.facts["rights"] = text_at(other.facts, "rights") + letter;
         return;
       }
-      if (other.id == text_at(facts, "reg_order") && (other.kind == "frozen" || other.kind == "recalled"))
+      if (other.id == order && (other.kind == "frozen" || other.kind == "recalled"))
         copy_fact(facts, "reason", other.facts, "reason");
     }
     facts["rights"] = letter;

@@ -5,6 +5,7 @@
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
+#include "crypto/known_signatures.h"
 #include "crypto/sm2.h"
 #include "crypto/try.h"
 
@@ -103,7 +104,7 @@ Result<UserMessage> check_signatures(const Receipt& receipt, const RecordEntry& 
   std::vector<crypto::VerifyJob> jobs;
   for (const Receipt::Signed& one : receipt.signatures)
     jobs.push_back({one.key, one.signature.is_sm2() ? sm2_message : message, one.signature});
-  const std::vector<bool> good = crypto::verify_batch(jobs);
+  const std::vector<bool> good = crypto::verify_or_recall(jobs);
   for (std::size_t number = 0; number < jobs.size(); ++number) {
     if (!good[number]) {
       return proof_error(

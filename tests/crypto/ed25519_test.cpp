@@ -4,6 +4,7 @@
 #include <set>
 #include <thread>
 
+#include "crypto/known_signatures.h"
 #include "tests/crypto/vectors.h"
 
 namespace circula::crypto {
@@ -12,6 +13,17 @@ namespace {
 bool accepts(const PublicKey& key, ByteView message, const Signature& signature) {
   const VerifyJob job{key, message, signature};
   return verify_batch({&job, 1})[0];
+}
+
+TEST(KnownSignatures, vouch_for_no_other_key_message_or_signature) {
+  const SigningKey key = SigningKey::from_seed(std::array<std::uint8_t, 32>{1});
+  const SigningKey other = SigningKey::from_seed(std::array<std::uint8_t, 32>{2});
+  const VerifyJob good{key.public_key(), as_bytes("paid"), key.sign("paid")};
+  const std::array jobs{good, VerifyJob{other.public_key(), good.message, good.signature},
+                        VerifyJob{good.key, as_bytes("owed"), good.signature},
+                        VerifyJob{good.key, good.message, other.sign("paid")}};
+  for (int round = 0; round < 2; ++round)
+    EXPECT_EQ(verify_or_recall(jobs), (std::vector{true, false, false, false}));
 }
 
 // RFC 8032 section 7.1, test 2.
