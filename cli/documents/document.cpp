@@ -51,7 +51,7 @@ json::object part_values(Sheet sheet, std::uint64_t time_ms, const crypto::Check
   return json::object{{"title", word(language, "titles", sheet.kind)},
                       {"date", day_text(time_ms)},
                       {"as_of", minute_text(time_ms)},
-                      {"content", filled(std::string(sheet.kind) + ".html", sheet.values)},
+                      {"content", filled(std::string(sheet.kind) + ".html", std::move(sheet.values))},
                       {"log", checkpoint.origin},
                       {"size", std::to_string(checkpoint.size)},
                       {"root", crypto::to_base64(checkpoint.root.view())}};
@@ -286,7 +286,7 @@ Result<std::string> document_page(const DocumentParts& parts, const VerifiedPart
                                    {"report", crypto::to_base64(crypto::as_bytes(parts.report))}};
   values["sheets"] = std::move(sheets);
   values["proofs"] = std::move(proofs);
-  return filled("page.html", values);
+  return filled("page.html", std::move(values));
 }
 
 Result<std::string> make_document(NodeClient& client, Shell& shell, std::vector<std::string> proofs) {

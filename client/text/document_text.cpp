@@ -1,7 +1,10 @@
 #include "client/text/document_text.h"
 
 #include <algorithm>
+#include <deque>
 #include <kainjow/mustache.hpp>
+#include <optional>
+#include <ranges>
 
 #include "client/text/amount.h"
 #include "client/text/web_files.h"
@@ -14,19 +17,58 @@ namespace {
 namespace json = boost::json;
 namespace mustache = kainjow::mustache;
 
-mustache::data template_data(const json::value& value) {
-  if (const auto* text = value.if_string()) return std::string(*text);
-  if (const auto* flag = value.if_bool()) return *flag;
-  if (const auto* array = value.if_array()) {
-    mustache::list list;
-    list.reserve(array->size());
-    for (const json::value& item : *array) list.push_back(template_data(item));
-    return list;
+// Lets a template read JSON in place. A copy as mustache::data would take several times the memory of the JSON.
+class JsonContext final : public mustache::basic_context<std::string> {
+ public:
+  explicit JsonContext(const json::value& values) { frames_.emplace_back(&values); }
+
+  // A section is entered with the latest answer of get(), or with an item of it.
+  void push(const mustache::data* data) override {
+    const Frame& outer = frames_.back();
+    frames_.emplace_back(data == &*outer.answer ? outer.asked
+                                                : &outer.asked->at(data - outer.answer->list_value().data()));
   }
-  mustache::object object;
-  for (const auto& [name, item] : value.as_object()) object.emplace(name, template_data(item));
-  return object;
-}
+  void pop() override { frames_.pop_back(); }
+
+  const mustache::data* get(const std::string& name) const override {
+    Frame& current = frames_.back();
+    current.asked = name == "." ? current.value : nullptr;
+    for (auto frame = frames_.rbegin(); frame != frames_.rend() && current.asked == nullptr; ++frame)
+      current.asked = member(frame->value, name);
+    return current.asked == nullptr ? nullptr : &current.answer.emplace(outline_of(*current.asked));
+  }
+  const mustache::data* get_partial(const std::string&) const override { return nullptr; }
+
+ private:
+  struct Frame {
+    const json::value* value;
+    const json::value* asked = nullptr;
+    std::optional<mustache::data> answer = {};
+  };
+
+  // `path` has dots between its names.
+  static const json::value* member(const json::value* value, std::string_view path) {
+    for (const auto name : std::views::split(path, '.')) {
+      if (value == nullptr || !value->is_object()) return nullptr;
+      value = value->get_object().if_contains(std::string_view(name));
+    }
+    return value;
+  }
+
+  // Only what the renderer looks at itself: a text, a truth value, or the length of a list.
+  static mustache::data outline_of(const json::value& value) {
+    if (const auto* text = value.if_string()) return std::string(*text);
+    if (const auto* array = value.if_array()) return mustache::list(array->size(), true);
+    return value.is_object() || value.as_bool();
+  }
+
+  mutable std::deque<Frame> frames_;
+};
+
+struct TextSink {
+  void operator<<(const std::string& part) { text += part; }
+  std::string text;
+};
 
 const json::value& all_words() {
   static const json::value words = json::parse(document_file("words.json"));
@@ -39,11 +81,12 @@ std::string_view document_file(std::string_view name) {
   return web_file("documents/" + std::string(name)).value();
 }
 
-std::string filled(std::string_view name, const json::object& values) {
+std::string filled(std::string_view name, json::object values) {
   mustache::mustache page{std::string(document_file(name))};
-  std::string text;
-  page.render(template_data(values), [&text](const std::string& part) { text += part; });
-  return text;
+  const json::value root(std::move(values));
+  JsonContext context(root);
+  TextSink sink;
+  return std::move(page.render(context, sink).text);
 }
 
 std::string_view language_name(Language language) { return language == Language::kChinese ? "zh" : "en"; }

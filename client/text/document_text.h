@@ -15,7 +15,7 @@
 namespace circula::cli {
 
 // The template of this name with these values: texts, true and false, lists and objects.
-[[nodiscard]] std::string filled(std::string_view name, const boost::json::object& values);
+[[nodiscard]] std::string filled(std::string_view name, boost::json::object values);
 
 // The file as it is.
 [[nodiscard]] std::string_view document_file(std::string_view name);
