@@ -1,6 +1,7 @@
 #include "node/api/name_index.h"
 
 #include <algorithm>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -126,11 +127,11 @@ std::optional<NamePlace::How> how_in_number(const Wanted& wanted, std::string_vi
 // The best places that were seen, at most as many as are wanted.
 class BestPlaces {
  public:
-  BestPlaces(const std::optional<NamePlace>& after, std::size_t limit, const std::vector<std::string>& kinds)
-      : after_(after), limit_(limit), kinds_(kinds) {}
+  explicit BestPlaces(const NameIndex::Question& question) : question_(question) {}
 
   void see(const Wanted& wanted, const NameView& name) {
-    if (!kinds_.empty() && std::ranges::count(kinds_, split_once(name.key, '/').first) == 0) return;
+    const auto& [text, after, limit, in_pairs, kinds, is_hidden] = question_;
+    if (!kinds.empty() && std::ranges::count(kinds, split_once(name.key, '/').first) == 0) return;
     auto by_words = how_in_name(wanted, name);
     if (by_words && name.key.starts_with("listing/")) by_words = NamePlace::How::kDetails;
     const auto by_number = how_in_number(wanted, name.number);
@@ -138,9 +139,12 @@ class BestPlaces {
     const bool is_number = !by_words || (by_number && *by_number < *by_words);
     const Rank rank{is_number ? *by_number : *by_words, name.is_over,
                     static_cast<std::uint32_t>((is_number ? name.number : name.words).size()), name.key};
-    if (after_ && rank <= Rank{after_->how, after_->is_over, after_->length, after_->key}) return;
-    if (found_.size() == limit_) {
-      if (rank >= found_.front()) return;
+    const bool is_wanted = (!after || rank > Rank{after->how, after->is_over, after->length, after->key}) &&
+                           (found_.size() < limit || rank < found_.front());
+    if ((!is_wanted && !counts()) || (is_hidden && is_hidden(rank.place()))) return;
+    ++total_;
+    if (!is_wanted) return;
+    if (found_.size() == limit) {
       std::ranges::pop_heap(found_);
       found_.pop_back();
     }
@@ -148,26 +152,25 @@ class BestPlaces {
     std::ranges::push_heap(found_);
   }
 
-  [[nodiscard]] std::vector<NamePlace> take() {
+  [[nodiscard]] NameIndex::Found take() {
     std::ranges::sort_heap(found_);
-    std::vector<NamePlace> places;
-    places.reserve(found_.size());
-    for (const Rank& rank : found_)
-      places.push_back({rank.how, rank.is_over, rank.length, ledger::SubjectKey(rank.key)});
-    return places;
+    return {found_ | std::views::transform(&Rank::place) | std::ranges::to<std::vector>(),
+            counts() ? std::optional(total_) : std::nullopt};
   }
 
  private:
+  [[nodiscard]] bool counts() const { return !question_.is_hidden || total_ <= NameIndex::kCheckedMax; }
+
   struct Rank {
     NamePlace::How how;
     bool is_over;
     std::uint32_t length;
     std::string_view key;  // in a chunk
     auto operator<=>(const Rank&) const = default;
+    [[nodiscard]] NamePlace place() const { return {how, is_over, length, ledger::SubjectKey(key)}; }
   };
-  const std::optional<NamePlace>& after_;
-  const std::size_t limit_;
-  const std::vector<std::string>& kinds_;
+  const NameIndex::Question& question_;
+  std::size_t total_ = 0;
   std::vector<Rank> found_;  // a heap, the worst first
 };
 
@@ -305,12 +308,10 @@ void NameIndex::take() {
   noted_.clear();
 }
 
-std::vector<NamePlace> NameIndex::find(std::string_view text, const std::optional<NamePlace>& after,
-                                       std::size_t limit, bool in_pairs,
-                                       const std::vector<std::string>& kinds) const {
-  const Wanted wanted(text, in_pairs);
-  if (wanted.words.empty() || limit == 0) return {};
-  BestPlaces best(after, limit, kinds);
+NameIndex::Found NameIndex::find(const Question& question) const {
+  const Wanted wanted(question.text, question.in_pairs);
+  if (wanted.words.empty() || question.limit == 0) return {{}, 0};
+  BestPlaces best(question);
   for (const Chunk& chunk : chunks_) chunk.find(wanted, best);
   return best.take();
 }

@@ -10,6 +10,7 @@
 
 #include <compare>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -47,6 +48,8 @@ struct FoldedName {
 class NameIndex {
  public:
   static constexpr std::size_t kWordsMax = 16;  // of a question; the others are not looked for
+  // is_hidden() may read the ledger, so a question that has it gets no total beyond this.
+  static constexpr std::size_t kCheckedMax = 1'000;
 
   NameIndex();
   ~NameIndex();
@@ -55,11 +58,19 @@ class NameIndex {
   void note(FoldedName name);
   void take();
 
-  // The best `limit` places after `after`. Chinese has no blanks between words: `in_pairs` takes each two
-  // characters for one. Unless `kinds` is empty, it restricts the search to those subject kinds.
-  [[nodiscard]] std::vector<NamePlace> find(std::string_view text, const std::optional<NamePlace>& after,
-                                            std::size_t limit, bool in_pairs = false,
-                                            const std::vector<std::string>& kinds = {}) const;
+  struct Question {
+    std::string_view text;
+    std::optional<NamePlace> after = {};
+    std::size_t limit = 0;
+    bool in_pairs = false;  // Chinese has no blanks between words: this takes each two characters for one
+    std::vector<std::string> kinds = {};  // of subjects; empty: all
+    std::function<bool(const NamePlace&)> is_hidden = {};
+  };
+  struct Found {
+    std::vector<NamePlace> places;     // the best `limit` after `after`
+    std::optional<std::size_t> total;  // also of those up to `after`
+  };
+  [[nodiscard]] Found find(const Question& question) const;
 
  private:
   class Chunk;

@@ -305,11 +305,13 @@ ledger::Result<std::vector<std::string>> searched_kinds(const Request& request) 
 
 ledger::Result<Question> read_question(const Context& context, const Request& request) {
   Question question;
-  question.is_withheld = [&backend = context.backend, texts = texts_withheld_from(context, request.caller),
-                          includes =
-                              withheld_from_search(context, request).includes](const NamePlace& place) {
-    return includes(place.key) || (texts && may_match_withheld_name(backend, *texts, place));
-  };
+  if (const auto texts = texts_withheld_from(context, request.caller)) {
+    question.is_withheld = [&backend = context.backend, texts,
+                            includes =
+                                withheld_from_search(context, request).includes](const NamePlace& place) {
+      return includes(place.key) || may_match_withheld_name(backend, *texts, place);
+    };
+  }
   question.text = request.query_value("q").value_or("");
   const std::size_t begin = question.text.find_first_not_of(' ');
   if (begin == std::string::npos) return error(Code::E_REQUEST, "the search text q is required", "q");
@@ -335,18 +337,14 @@ Answer by_words(const Backend& backend, const NameIndex& names, const Question& 
   if (std::ranges::count(kinds, "asset") != 0 && std::ranges::count(kinds, "product") != 0)
     kinds.emplace_back("voucher");  // shown as its title, which can be of either kind
   const auto find = [&] {
-    for (std::size_t wanted = question.limit + 1;; wanted *= 4) {
-      std::vector<NamePlace> found = names.find(question.text, after, wanted, in_pairs, kinds);
-      const bool is_all = found.size() < wanted;
-      std::erase_if(found, question.is_withheld);
-      if (is_all || found.size() > question.limit) return found;
-    }
+    return names.find({question.text, after, question.limit + 1, in_pairs, kinds, question.is_withheld});
   };
-  std::vector<NamePlace> places = find();
-  if (places.empty() && !cursor) {
+  NameIndex::Found found = find();
+  if (found.places.empty() && !cursor) {
     in_pairs = true;
-    places = find();
+    found = find();
   }
+  std::vector<NamePlace>& places = found.places;
   const bool more = places.size() > question.limit;
   if (more) places.resize(question.limit);
   FoundKeys keys;
@@ -354,6 +352,7 @@ Answer by_words(const Backend& backend, const NameIndex& names, const Question& 
   auto rows = found_rows(backend, keys);
   if (!rows) return rows.error();
   json::object answer{{"found", std::move(*rows)}};
+  if (found.total) answer["total"] = *found.total;
   if (more) {
     answer["next"] = "/v1/search?q=" + boost::urls::encode(question.text, boost::urls::unreserved_chars) +
                      (question.kinds.empty() ? "" : fmt::format("&kind={}", fmt::join(question.kinds, ","))) +
@@ -379,7 +378,8 @@ Routes search_routes(const ContextPtr& context) {
     if (!question) return respond(Response::problem(question.error(), request.trace));
     auto rows = found_by_itself(context.backend, *question);
     if (!rows) return respond(Response::problem(rows.error(), request.trace));
-    if (!rows->empty()) return respond(json_answer(json::object{{"found", std::move(*rows)}}));
+    if (const std::size_t total = rows->size(); total != 0)
+      return respond(json_answer(json::object{{"found", std::move(*rows)}, {"total", total}}));
     answer_followed(
         context,
         [&context, question = *question](const Request&, const ledger::WriteBehind& kept) -> Answer {

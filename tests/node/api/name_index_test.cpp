@@ -17,9 +17,9 @@ FoldedName named(const std::string& key, const std::string& name, bool is_over =
   return {key, folded_text(name), folded_text(owner), {}, is_over};
 }
 
-std::vector<std::string> keys(const std::vector<NamePlace>& places) {
+std::vector<std::string> keys(const NameIndex::Found& matches) {
   std::vector<std::string> found;
-  for (const NamePlace& place : places) found.push_back(place.key);
+  for (const NamePlace& place : matches.places) found.push_back(place.key);
   return found;
 }
 
@@ -55,9 +55,10 @@ TEST(NameIndex, the_nearest_name_comes_first) {
   names.note(named("org/4", "National meteorology"));
   names.note(named("org/5", "Meteorology", true));
   names.take();
-  EXPECT_EQ(keys(names.find("meteorology", {}, 9)), (FoundKeys{"org/2", "org/5", "org/3", "org/4", "org/1"}));
-  EXPECT_EQ(keys(names.find("river METEO", {}, 9)), (FoundKeys{"org/1"}));
-  EXPECT_EQ(keys(names.find("river meteorite", {}, 9)), FoundKeys{});
+  EXPECT_EQ(keys(names.find({"meteorology", {}, 9})),
+            (FoundKeys{"org/2", "org/5", "org/3", "org/4", "org/1"}));
+  EXPECT_EQ(keys(names.find({"river METEO", {}, 9})), (FoundKeys{"org/1"}));
+  EXPECT_EQ(keys(names.find({"river meteorite", {}, 9})), FoundKeys{});
 }
 
 TEST(NameIndex, words_of_a_title_are_found_together_with_its_owner) {
@@ -67,9 +68,9 @@ TEST(NameIndex, words_of_a_title_are_found_together_with_its_owner) {
   names.note(named("asset/3", "River weather of vendors"));
   names.note(named("org/1", "Vendor B"));
   names.take();
-  EXPECT_EQ(keys(names.find("weather vendor river", {}, 9)), (FoundKeys{"asset/3", "asset/1"}));
-  EXPECT_EQ(keys(names.find("vendor b", {}, 9)), (FoundKeys{"org/1"})) << "not all that it has";
-  EXPECT_EQ(keys(names.find("river vendor harbour", {}, 9)), FoundKeys{});
+  EXPECT_EQ(keys(names.find({"weather vendor river", {}, 9})), (FoundKeys{"asset/3", "asset/1"}));
+  EXPECT_EQ(keys(names.find({"vendor b", {}, 9})), (FoundKeys{"org/1"})) << "not all that it has";
+  EXPECT_EQ(keys(names.find({"river vendor harbour", {}, 9})), FoundKeys{});
 }
 
 TEST(NameIndex, a_new_name_takes_the_place_of_the_old_one) {
@@ -79,9 +80,9 @@ TEST(NameIndex, a_new_name_takes_the_place_of_the_old_one) {
   names.note(named("org/1", "Hill"));
   names.note(named("org/1", "River"));
   names.take();
-  EXPECT_EQ(keys(names.find("harbour", {}, 9)), FoundKeys{});
-  EXPECT_EQ(keys(names.find("hill", {}, 9)), FoundKeys{});
-  EXPECT_EQ(keys(names.find("river", {}, 9)), (FoundKeys{"org/1"}));
+  EXPECT_EQ(keys(names.find({"harbour", {}, 9})), FoundKeys{});
+  EXPECT_EQ(keys(names.find({"hill", {}, 9})), FoundKeys{});
+  EXPECT_EQ(keys(names.find({"river", {}, 9})), (FoundKeys{"org/1"}));
 }
 
 // Thousands of names, added and changed in a random order, against a look at each.
@@ -113,20 +114,40 @@ TEST(NameIndex, finds_what_a_look_at_each_name_finds) {
         expected.push_back(key);
     }
     ASSERT_FALSE(expected.empty()) << question;
-    const std::vector<NamePlace> all = names.find(question, {}, present.size());
-    std::vector<std::string> found = keys(all);
+    const std::vector<NamePlace> all = names.find({question, {}, present.size()}).places;
+    std::vector<std::string> found = keys({all, {}});
     std::ranges::sort(found);
     EXPECT_EQ(found, expected) << question;
     EXPECT_TRUE(std::ranges::is_sorted(all)) << question;
 
     std::vector<NamePlace> paged;
     while (true) {
-      const auto page = names.find(question, paged.empty() ? std::nullopt : std::optional(paged.back()), 7);
+      const auto [page, total] =
+          names.find({question, paged.empty() ? std::nullopt : std::optional(paged.back()), 7});
+      EXPECT_EQ(total, all.size());
       if (page.empty()) break;
       paged.insert(paged.end(), page.begin(), page.end());
     }
     EXPECT_EQ(paged, all) << question;
   }
+}
+
+TEST(NameIndex, counts_no_hidden_name_and_checks_only_so_many) {
+  NameIndex names;
+  const auto note = [&names](const std::string& kind, std::size_t count) {
+    for (std::size_t n = 0; n < count; ++n) names.note({kind + "/" + std::to_string(n), "bus", {}, {}});
+    names.take();
+  };
+  const NameIndex::Question question{.text = "bus", .limit = 2, .is_hidden = [](const NamePlace& place) {
+                                       return place.key.starts_with("asset/");
+                                     }};
+  note("asset", 5);
+  note("org", NameIndex::kCheckedMax);
+  EXPECT_EQ(names.find(question).total, NameIndex::kCheckedMax);
+  note("product", 1);
+  EXPECT_EQ(names.find(question).total, std::nullopt);
+  EXPECT_EQ(keys(names.find(question)), (FoundKeys{"org/0", "org/1"}));
+  EXPECT_EQ(names.find({"bus", {}, 2}).total, NameIndex::kCheckedMax + 6);
 }
 
 }  // namespace

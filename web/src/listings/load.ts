@@ -53,7 +53,8 @@ export async function loadOverview(q: string, signal: AbortSignal) {
         }).catch(() => undefined)
       : undefined,
   ]);
-  const totals = { listings: listed.total, entries: entered.total, titles: titles?.found.length ?? 0 };
+  const found = titles?.total ?? titles?.found.length ?? 0;
+  const totals = { listings: listed.total, entries: entered.total, titles: found };
   return { q, totals, titles, listed };
 }
 

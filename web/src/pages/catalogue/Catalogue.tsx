@@ -75,7 +75,7 @@ function Parts({
     return <EmptyState title={say.empty} action={<Button href={to("sell")}>{say.listProduct}</Button>} />;
   const tabs = parts.filter((part) => part === "listings" || part === current || totals[part] > 0);
   const title = (tab: typeof current) =>
-    `${say.parts[tab]} ${count(totals[tab])}${tab === "titles" && titles?.next ? "+" : ""}`;
+    `${say.parts[tab]} ${count(totals[tab])}${tab === "titles" && titles?.next && !titles.total ? "+" : ""}`;
   const address = (tab: string) => to("catalogue", { tab, ...(q && { q }) });
   return (
     <>
