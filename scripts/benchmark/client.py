@@ -106,12 +106,21 @@ class Member:
 
     def records(self, record_type: int, body: bytes, count: int = 1, expectation: bytes = b"") -> list[bytes]:
         """Records that differ only in their nonces."""
-        now_ms = time.time_ns() // 1_000_000
-        head = field(1, self.public_key) + field(3, now_ms) + field(4, now_ms + RECORD_LIFETIME_MS)
         tail = (field(8, expectation) if expectation else b"") + field(9, record_type) + field(10, 1) + field(11, body)
-        return [head + field(5, os.urandom(16)) + tail for _ in range(count)]
+        return [self.record(tail) for _ in range(count)]
 
-    def envelope(self, records: Sequence[bytes]) -> bytes:
+    def record(self, tail: bytes, cosigners: Sequence["Member"] = ()) -> bytes:
+        """`tail` has the fields after the nonce."""
+        now_ms = time.time_ns() // 1_000_000
+        others = sorted(one.public_key for one in cosigners)
+        head = field(1, self.public_key) + b"".join(field(2, key) for key in others)
+        return head + field(3, now_ms) + field(4, now_ms + RECORD_LIFETIME_MS) + field(5, os.urandom(16)) + tail
+
+    def signature(self, records: Sequence[bytes]) -> bytes:
         signed = b"circula/v1/envelope\n" + self._chain_id + struct.pack(">I", len(records)) + merkle_root(records)
-        signature = field(1, self.public_key) + field(2, self._key.sign(signed))
-        return field(1, 1) + b"".join(field(2, record) for record in records) + field(3, signature)
+        return field(3, field(1, self.public_key) + field(2, self._key.sign(signed)))
+
+    def envelope(self, records: Sequence[bytes], cosigners: Sequence["Member"] = ()) -> bytes:
+        signers = sorted([self, *cosigners], key=lambda one: one.public_key)
+        signatures = b"".join(one.signature(records) for one in signers)
+        return field(1, 1) + b"".join(field(2, record) for record in records) + signatures
