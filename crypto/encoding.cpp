@@ -149,7 +149,7 @@ void put_u64be(Bytes& out, std::uint64_t value) { put_be(out, value); }
 
 void put_bytes(Bytes& out, ByteView bytes) {
   make_room(out, bytes.size());
-  out.insert(out.end(), bytes.begin(), bytes.end());
+  out.append_range(bytes);
 }
 
 ByteView Reader::bytes(std::size_t count) {

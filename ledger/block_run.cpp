@@ -23,7 +23,7 @@
 #include "ledger/members/parsed_member.h"
 #include "ledger/members/quorum.h"
 #include "ledger/members/suspension.h"
-#include "ledger/state/entry_values.h"
+#include "ledger/state/entry_row.h"
 #include "ledger/trade/buy.h"
 #include "ledger/values/calendar.h"
 #include "ledger/values/text.h"

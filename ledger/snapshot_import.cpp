@@ -315,20 +315,28 @@ Result<void> SnapshotImport::finish(Storage& index, const Digest& chain_id) {
     entry.set_entry(head_.tail(at));
     rows.add_entry(log_index, entry);
   }
-  log_.visit_frontier(
-      [&](unsigned level, std::uint64_t n, const Digest& head) { rows.add_log_head(level, n, head); });
+  const auto add_head = [&](unsigned level, std::uint64_t n, const Digest& head) {
+    rows.add_log_head(level, n, head);
+  };
+  crypto::CompactRange tiles = log_.full_subtrees(kStoredLevel);
+  tiles.visit_frontier(add_head);
+  for (const std::string& leaf : head_.tail())
+    tiles.append(crypto::leaf_hash(crypto::as_bytes(leaf)), add_head);
+  const auto add_subject = [&](ByteView value) -> Result<void> {
+    CIRCULA_TRY(const auto row, decode_subject_row(value));
+    if (kind_of(row.key) == SubjectKind::kReplay) return {};
+    CIRCULA_TRY(const auto known, writer.history(row.key, 0, 1));
+    if (known.empty()) rows.add_subject(row.key);
+    return {};
+  };
   std::size_t subjects = 0;
   Result<void> outcome;
   auto scanned = state_->scan(KeyRange::prefix(row_tag(kSubjectRows)), Direction::kForward,
                               [&](ByteView, ByteView value) {
-                                const auto row = decode_subject_row(value);
-                                if (!row) {
-                                  outcome = row.error();
-                                  return false;
-                                }
-                                if (kind_of(row->key) != SubjectKind::kReplay) rows.add_subject(row->key);
+                                outcome = add_subject(value);
+                                if (!outcome) return false;
                                 if (++subjects % kBatchRows != 0) return true;
-                                writer.publish(rows.rows());
+                                writer.publish(std::exchange(rows, {}).rows());
                                 outcome = writer.flush();
                                 return outcome.has_value();
                               });

@@ -212,8 +212,8 @@ void Daemon::look_how_far_behind() {
 }
 
 Result<void> Daemon::begin_past(std::uint64_t base) {
-  ledger::StoreOptions options = store_options(ledger::system_disk(), past_directory().string(),
-                                               ledger::Instance::kState, ledger_->rules().number());
+  ledger::StoreOptions options =
+      store_options(ledger::system_disk(), past_directory().string(), ledger::Instance::kState);
   auto state = open_storage("past", options);
   if (!state && state.error().code == Code::E_STORAGE_CORRUPT) {
     remove_past();  // it is executed again

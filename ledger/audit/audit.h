@@ -96,6 +96,7 @@ struct AuditSource {
   Storage* state = nullptr;
   const LogIndex* index = nullptr;
   const Reader* index_rows = nullptr;  // the same, as it is stored; required with `index`
+  bool has_earlier_index = false;  // of format 1, which has only the rows of blocks in common with this one
 };
 
 struct AuditLimits {

@@ -22,7 +22,9 @@ Result<std::unique_ptr<DiskStorage>> open_instance(const std::string& directory,
   StoreOptions options;
   options.instance = instance;
   options.directory = path;
-  auto opened = open_store(std::move(options));
+  const bool is_earlier =
+      instance != Instance::kChain && instance != Instance::kMeta && has_other_format(system_disk(), path);
+  auto opened = is_earlier ? open_store_of_format_1(std::move(options)) : open_store(std::move(options));
   if (!opened) return opened.error();
   if (torn_tails != nullptr) *torn_tails += (*opened)->torn_tails().size();
   return std::move(*opened);
@@ -85,12 +87,14 @@ Result<AuditReport> audit_directory(const std::string& directory, const GenesisF
   StoredChain blocks(**chain);
   std::optional<LogIndex> rows;
   if (index && *index != nullptr) rows.emplace(**index);
+  const bool has_earlier_index = rows && has_other_format(system_disk(), directory + "/index");
   const AuditSource source{genesis,
                            blocks,
                            note ? std::move(*note) : std::string(),
                            state ? state->get() : nullptr,
                            rows ? &*rows : nullptr,
-                           index ? index->get() : nullptr};
+                           index ? index->get() : nullptr,
+                           has_earlier_index};
   auto report = audit_chain(source, options);
   if (!report) return report;
   report->torn_tails = torn_tails;
@@ -99,6 +103,10 @@ Result<AuditReport> audit_directory(const std::string& directory, const GenesisF
     report->findings.observe("absent", report->height,
                              fmt::format("{} is missing and was not compared", name), report->log_size);
   }
+  if (has_earlier_index)
+    report->findings.observe("absent", report->height,
+                             "index/ was written by an earlier release, so only its blocks were compared",
+                             report->log_size);
   if (is_broken(note))
     report->findings.add("I37", 0, fmt::format("meta/ cannot be read: {}", note.error().detail));
   if (is_broken(state))

@@ -8,6 +8,7 @@
 #include "crypto/try.h"
 #include "ledger/audit/audit_memory.h"
 #include "ledger/audit/audit_threads.h"
+#include "ledger/state/entry_row.h"
 
 namespace circula::ledger {
 namespace {
@@ -15,6 +16,12 @@ namespace {
 constexpr std::string_view kWrittenOnce = "eBrhtTk";  // tags of log_index.h
 
 bool is_written_once(char tag) { return kWrittenOnce.find(tag) != std::string_view::npos; }
+
+// A subject's row stands for its first event too. The counts thus continue those in the saved audits of 0.5.0.
+void count_row(char tag, std::map<char, std::uint64_t>& counts) {
+  if (is_written_once(tag)) ++counts[tag];
+  if (tag == kSubjectTag) ++counts[kEventTag];
+}
 
 // The entry of an envelope's record at `position`, if it is where the envelope's row says.
 Result<std::optional<RecordEntry>> listed_entry(const LogIndex& index, const Digest& envelope_id,
@@ -76,7 +83,7 @@ RowDifferences find_surplus_rows(const Reader* stored, const LogIndex* index,
       } else if (tag == kEnvelopeTag) {
         envelopes.push_back({{key.begin(), key.end()}, {value.begin(), value.end()}});
       } else if (is_written_once(tag)) {
-        ++counted[tag];
+        count_row(tag, counted);
       } else if (key.size() != 1 || tag != kHeightTag) {
         found.add_row("index", key, "unknown kind of row", height);
       }
@@ -88,6 +95,10 @@ RowDifferences find_surplus_rows(const Reader* stored, const LogIndex* index,
     }
     check_envelopes(*index, envelopes, height, found);
   } while (!rest.empty());
+  // From the log's size, because a saved audit may have counted the heads of other levels.
+  written[kLogHeadTag] = 0;
+  for (std::uint64_t heads = written[kEntryTag] >> kLogHeadLevel; heads > 0; heads /= 2)
+    written[kLogHeadTag] += heads;
   for (const char tag : kWrittenOnce) {
     if (counted[tag] == written[tag]) continue;
     found.findings.add({.rule = "I05",
@@ -112,17 +123,21 @@ Result<std::optional<Bytes>> IndexRows::get(ByteView key) const {
 void IndexRows::remember(AuditMemory& memory) { memory(written_); }
 
 Result<void> IndexRows::write(const WriteBatch& batch) {
+  WriteBatch blocks;
   for (std::size_t number = 0; number < batch.size(); ++number) {
-    if (const char tag = tag_of(batch[number].key); is_written_once(tag)) ++written_[tag];
+    const auto [key, value] = batch[number];
+    count_row(tag_of(key), written_);
+    if (index_ == nullptr && stored_ != nullptr && tag_of(key) == kBlockTag) blocks.put(key, *value);
   }
-  if (stored_ != nullptr) found_.append(compare_index_rows(*stored_, batch));
+  if (stored_ != nullptr) found_.append(compare_index_rows(*stored_, index_ != nullptr ? batch : blocks));
   if (found_.unreadable) stored_ = nullptr;
   return {};
 }
 
 void IndexRows::finish(std::uint64_t height) {
-  if (stored_ != nullptr)
-    surplus_ = std::async(find_surplus_rows, std::exchange(stored_, nullptr), index_, written_, height);
+  const Reader* stored = std::exchange(stored_, nullptr);
+  if (stored != nullptr && index_ != nullptr)
+    surplus_ = std::async(find_surplus_rows, stored, index_, written_, height);
 }
 
 const RowDifferences& IndexRows::differences() {

@@ -15,6 +15,7 @@ namespace circula::ledger {
 class IndexRows final : public Storage {
  public:
   // From now on what is written is compared with these rows, which `index` reads as well; null: with nothing.
+  // Without `index`, only the rows of blocks are compared.
   void compare_with(const Reader* stored, const LogIndex* index) {
     stored_ = stored;
     index_ = index;

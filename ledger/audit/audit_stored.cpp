@@ -20,7 +20,8 @@ StoredComparison::StoredComparison(const AuditSource& source, AuditReport& repor
     const auto height = source.index->height();
     if (!height) report_.findings.add("I05", 0, unreadable_index(height.error()));
     if (height) index_height_ = *height;
-    if (index_height_) index_.compare_with(source.index_rows, source.index);
+    if (index_height_)
+      index_.compare_with(source.index_rows, source.has_earlier_index ? nullptr : source.index);
   }
   if (source.state == nullptr) return;
   // Opening writes nothing to the spill store, so the audit's ledger can use it afterwards.

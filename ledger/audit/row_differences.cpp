@@ -9,7 +9,7 @@
 #include "crypto/try.h"
 #include "ledger/audit/audit_threads.h"
 #include "ledger/members/chain_family.h"
-#include "ledger/state/entry_values.h"
+#include "ledger/state/entry_row.h"
 #include "ledger/state/state_rows.h"
 
 namespace circula::ledger {
@@ -17,10 +17,6 @@ namespace {
 
 using SortedRows = std::span<const WriteBatch::Change>;
 using OptionalValue = std::optional<ByteView>;
-
-constexpr char kEntryTag = 'e';
-constexpr char kBlockTag = 'B';
-constexpr char kEventTag = 'h';
 
 std::vector<WriteBatch::Change> changes_in(const WriteBatch& batch) {
   std::vector<WriteBatch::Change> rows;
@@ -52,7 +48,11 @@ Result<void> join_rows(SortedRows computed, const Reader& stored, const KeyRange
 template <class Message>
 Message row_message(OptionalValue row) {
   Message message;
-  if (row && !message.ParseFromArray(row->data(), static_cast<int>(row->size()))) message.Clear();
+  if constexpr (std::same_as<Message, proto::IndexedEntry>) {
+    if (row && !decode_entry_row(*row, message)) message.Clear();
+  } else if (row && !message.ParseFromArray(row->data(), static_cast<int>(row->size()))) {
+    message.Clear();
+  }
   return message;
 }
 
@@ -108,6 +108,8 @@ class IndexComparison {
     if (tag == kBlockTag) return compare_block(number_in_key(key), ours, theirs);
     if (tag == kEntryTag) return compare_entry(number_in_key(key), ours, theirs);
     if (tag == kEventTag) return report_event(key, crypto::Reader(ours).u64be());
+    if (tag == kSubjectTag)
+      return report_event(crypto::as_text(key.subspan(1)), 0, crypto::Reader(ours).u64be());
     found_.add_row("index", key, theirs ? "differs from re-execution" : "missing from the store");
   }
 
@@ -134,8 +136,7 @@ class IndexComparison {
     }
     if (!their_row || theirs.SerializeAsString() != ours.SerializeAsString())
       return report("I05", ours.height(), "the node stored a different entry or different effects", index);
-    const auto values = decode_entry_values(*their_row, theirs);
-    if (!values || (!values->empty() && values != decode_entry_values(our_row, ours)))
+    if (decode_entry_values(*their_row, theirs) != decode_entry_values(our_row, ours))
       report("I05", ours.height(), "the node stored different values for the change feed", index);
   }
 
@@ -147,8 +148,12 @@ class IndexComparison {
       if (crypto::sha256(effect.subject()) == Digest::from(key.subspan(1, Digest::kSize)))
         subject = effect.subject();
     }
-    report("I38", entry.height(),
-           fmt::format("the node stored a different event {} of {}", number_in_key(key), subject), index);
+    report_event(subject, number_in_key(key), index);
+  }
+
+  void report_event(std::string_view subject, std::uint64_t seq, std::uint64_t index) {
+    report("I38", computed_row<proto::IndexedEntry>(kEntryTag, index).height(),
+           fmt::format("the node stored a different event {} of {}", seq, subject), index);
   }
 
   void report(const char* rule, std::uint64_t height, std::string text,

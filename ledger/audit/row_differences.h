@@ -20,6 +20,11 @@ struct RowDifferences {
 // The kind of a row (log_index.h, state.h).
 [[nodiscard]] inline char tag_of(ByteView key) { return key.empty() ? '\0' : static_cast<char>(key.front()); }
 
+inline constexpr char kEntryTag = 'e';
+inline constexpr char kBlockTag = 'B';
+inline constexpr char kEventTag = 'h';
+inline constexpr char kSubjectTag = 'k';
+inline constexpr char kLogHeadTag = 't';
 // An envelope's row is written again when the envelope is replayed, and the height with each block.
 inline constexpr char kEnvelopeTag = 'v';
 inline constexpr char kHeightTag = 'p';

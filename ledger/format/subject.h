@@ -29,8 +29,7 @@ inline constexpr std::uint8_t kEffectVersion = 1;
 inline constexpr std::uint8_t kBlindEffectVersion = 2;
 inline constexpr std::size_t kSubjectValueBytesMax = 16 * 1024;
 
-// Subtrees of histories and of the main log have their heads stored from this level on: 256 leaves, a tile of
-// the C2SP format.
+// 256 leaves, a tile of the C2SP format. Subtrees of histories have their heads stored from this level on.
 inline constexpr unsigned kStoredLevel = 8;
 
 // The frozen kind bytes; the prefix before the first '/' of a key names the same kind.

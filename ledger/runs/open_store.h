@@ -1,25 +1,19 @@
-// Which of the two stores a directory of a node is, and how it becomes the other one.
-//
-// Crash: LevelDB's files count until the run with their rows is durable, and are removed when that is opened. Doing
-// it again is right.
+// Opens a node's stores: chain/ and meta/ are LevelDB, and those that derive from them are sorted runs.
 #pragma once
 
-#include <functional>
 #include <memory>
 
 #include "ledger/storage/disk_storage.h"
 
 namespace circula::ledger {
 
-// As runs when it has any, or when it is new and they are wanted; else as LevelDB.
+// E_FORMAT_VERSION if has_other_format().
 [[nodiscard]] Result<std::unique_ptr<DiskStorage>> open_store(StoreOptions options);
 
-// Told how many bytes have been moved; false stops, with E_UNAVAILABLE.
-using MoveProgress = std::function<bool(std::uint64_t bytes)>;
+// Whether a derived store was written by a release that lays it out differently, so that it must be rebuilt.
+[[nodiscard]] bool has_other_format(DiskCalls& disk, const std::string& directory);
 
-// Writes the rows of a LevelDB that open_store() has opened with these options into a run, if runs are wanted and the
-// disk has twice their size free. True when it has: then close the LevelDB without a write, and open the store again.
-[[nodiscard]] Result<bool> move_to_a_run(const Reader& rows, const StoreOptions& options,
-                                         const MoveProgress& progress = {});
+// For an audit, which only reads: state/ or index/ as a release up to 0.5.0 left it, in LevelDB or in uncompressed runs.
+[[nodiscard]] Result<std::unique_ptr<DiskStorage>> open_store_of_format_1(StoreOptions options);
 
 }  // namespace circula::ledger

@@ -18,10 +18,13 @@ void PageBuilder::add(const Change& row) {
   crypto::put_u16be(marks_, static_cast<std::uint16_t>(row.key.size()));
 }
 
-void PageBuilder::finish(Bytes& out) {
-  crypto::put_bytes(out, rows_);
-  crypto::put_bytes(out, marks_);
-  crypto::put_u32be(out, static_cast<std::uint32_t>(marks_.size() / kMarkBytes));
+ByteView PageBuilder::finish() {
+  crypto::put_bytes(rows_, marks_);
+  crypto::put_u32be(rows_, static_cast<std::uint32_t>(marks_.size() / kMarkBytes));
+  return rows_;
+}
+
+void PageBuilder::clear() {
   rows_.clear();
   marks_.clear();
 }

@@ -29,8 +29,9 @@ class PageBuilder {
   void add(const Change& row);
   [[nodiscard]] bool empty() const { return marks_.empty(); }
   [[nodiscard]] std::size_t bytes() const { return rows_.size() + marks_.size(); }
-  // Appends the page to `out`, and begins a new one.
-  void finish(Bytes& out);
+  // The page, which lives until clear(). Nothing may be added meanwhile.
+  [[nodiscard]] ByteView finish();
+  void clear();
 
  private:
   Bytes rows_;

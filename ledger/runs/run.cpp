@@ -3,6 +3,8 @@
 #include <fcntl.h>
 #include <leveldb/cache.h>
 
+#include "ledger/runs/page_codec.h"
+
 namespace circula::ledger::runs {
 namespace {
 
@@ -25,12 +27,13 @@ Run::Run(DiskCalls& disk, std::string path, Writes writes, Descriptor file, leve
       cache_(cache),
       cache_id_(cache.NewId()) {}
 
-Result<RunPtr> Run::open(DiskCalls& disk, const std::string& directory, Writes writes,
-                         leveldb::Cache& cache) {
+Result<RunPtr> Run::open(DiskCalls& disk, const std::string& directory, Writes writes, leveldb::Cache& cache,
+                         bool is_compressed) {
   std::string path = directory + "/" + file_name(writes);
   Descriptor file(disk, disk.open(path, O_RDONLY));
   if (!file.is_open()) return disk_error("cannot open {}", path);
   const std::shared_ptr<Run> run(new Run(disk, std::move(path), writes, std::move(file), cache));
+  run->is_compressed_ = is_compressed;
   if (auto read = run->read_top(); !read) return read.error();
   return RunPtr(run);
 }
@@ -60,7 +63,9 @@ Result<Bytes> Run::read_bytes(std::uint64_t offset, std::size_t count) const {
 Result<Run::PagePtr> Run::read(const Place& place) const {
   auto bytes = read_bytes(place.offset, place.bytes);
   if (!bytes) return bytes.error();
-  auto page = checksum_of(*bytes) == place.checksum ? Page::parse(std::move(*bytes)) : std::nullopt;
+  std::optional<Page> page;
+  if (checksum_of(*bytes) == place.checksum)
+    page = is_compressed_ ? decompress_page(*bytes).and_then(Page::parse) : Page::parse(std::move(*bytes));
   if (!page) return corrupt(UserMessage("damaged page at byte {}", place.offset));
   return std::make_shared<const Page>(std::move(*page));
 }

@@ -25,7 +25,7 @@ class Run {
  public:
   // `cache` must outlive it.
   [[nodiscard]] static Result<RunPtr> open(DiskCalls& disk, const std::string& directory, Writes writes,
-                                           leveldb::Cache& cache);
+                                           leveldb::Cache& cache, bool is_compressed);
 
   [[nodiscard]] Writes writes() const { return writes_; }
   [[nodiscard]] const std::string& path() const { return path_; }
@@ -77,6 +77,7 @@ class Run {
   const Descriptor file_;
   leveldb::Cache& cache_;
   const std::uint64_t cache_id_;
+  bool is_compressed_ = true;
   std::uint64_t bytes_ = 0;
   PagePtr top_;
 };

@@ -4,7 +4,7 @@
 //   section        = page of rows || ... || list page || filter page
 //   place          = u64be(offset) || u32be(bytes) || u64be(XXH3 of those bytes)
 //
-// The top page has a row for each section: its last key, and the places of its list and its filter. A list has a row
+// Each page is compressed (page_codec.h). The top page has a row for each section: its last key, and the places of its list and its filter. A list has a row
 // for each page of rows: its last key, and its place. A filter page has one row, whose value is LevelDB's Bloom
 // filter of the section's keys. So every byte is under a checksum that stands elsewhere: good bytes in a wrong
 // place are found, too.

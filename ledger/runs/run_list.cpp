@@ -10,12 +10,15 @@
 
 namespace circula::ledger::runs {
 
-RunList::RunList(DiskCalls& disk, std::string directory, std::size_t cache_bytes)
-    : disk_(disk), directory_(std::move(directory)), cache_(leveldb::NewLRUCache(cache_bytes)) {}
+RunList::RunList(DiskCalls& disk, std::string directory, std::size_t cache_bytes, PageStyle style)
+    : disk_(disk),
+      directory_(std::move(directory)),
+      style_(style),
+      cache_(leveldb::NewLRUCache(cache_bytes)) {}
 
 RunList::~RunList() = default;
 
-Result<void> RunList::load() {
+Result<void> RunList::load(bool is_compressed) {
   // A process that was killed may have left a name that is not durable yet.
   if (auto synced = sync_directory(disk_, directory_); !synced) return synced;
   std::vector<std::string> names, leftovers;
@@ -38,7 +41,7 @@ Result<void> RunList::load() {
     if (writes.first != last + 1)
       return error(Code::E_STORAGE_CORRUPT,
                    UserMessage("{} has no sorted run that begins with write {}", directory_, last + 1));
-    auto run = Run::open(disk_, directory_, writes, *cache_);
+    auto run = Run::open(disk_, directory_, writes, *cache_, is_compressed);
     if (!run) return run.error();
     runs.push_back(std::move(*run));
     last = writes.last;
@@ -55,11 +58,11 @@ std::shared_ptr<const Runs> RunList::now() const {
 }
 
 Result<std::unique_ptr<RunWriter>> RunList::begin(Writes writes) {
-  return RunWriter::create(disk_, directory_, writes, written_);
+  return RunWriter::create(disk_, directory_, writes, style_, written_);
 }
 
 Result<void> RunList::add(Writes writes) {
-  auto added = Run::open(disk_, directory_, writes, *cache_);
+  auto added = Run::open(disk_, directory_, writes, *cache_, true);
   if (!added) return added.error();
   Runs replaced;
   {

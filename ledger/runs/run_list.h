@@ -21,10 +21,11 @@ namespace circula::ledger::runs {
 class RunList {
  public:
   // It must outlive the runs and writers that it gives out.
-  RunList(DiskCalls& disk, std::string directory, std::size_t cache_bytes);
+  RunList(DiskCalls& disk, std::string directory, std::size_t cache_bytes, PageStyle style);
   ~RunList();
 
-  [[nodiscard]] Result<void> load();
+  // REQUIRES: nothing is added to runs that are not compressed.
+  [[nodiscard]] Result<void> load(bool is_compressed);
   // They stay readable as long as somebody holds them.
   [[nodiscard]] std::shared_ptr<const Runs> now() const;
 
@@ -46,6 +47,7 @@ class RunList {
 
   DiskCalls& disk_;
   const std::string directory_;
+  const PageStyle style_;
   const std::unique_ptr<leveldb::Cache> cache_;
   std::atomic<std::uint64_t> written_{0};
   mutable std::mutex mutex_;  // guards the two below

@@ -12,7 +12,9 @@ namespace {
 constexpr std::size_t kMergeStepBytes = 4 << 20;  // some milliseconds
 
 // For lists and filters, which are a hundredth of the rows. Execution looks up in state/ alone.
-std::size_t cache_bytes_of(Instance instance) { return instance == Instance::kState ? 48 << 20 : 16 << 20; }
+std::size_t cache_bytes_of(Instance instance) {
+  return instance == Instance::kState || instance == Instance::kScratch ? 48 << 20 : 16 << 20;
+}
 
 // Ascending by key, and of each key the last change. What WriteBehind writes is so already.
 std::vector<runs::Change> in_order(const WriteBatch& batch) {
@@ -61,7 +63,8 @@ struct RunStorage::Core {
       : directory(std::move(lock), std::move(options)),
         latch(directory.options().on_failure),
         list(*directory.options().disk, directory.options().directory,
-             cache_bytes_of(directory.options().instance)) {}
+             cache_bytes_of(directory.options().instance),
+             runs::page_style_of(directory.options().instance)) {}
 
   [[nodiscard]] Result<std::optional<Bytes>> get(const runs::Runs& runs, ByteView key) const {
     if (latch.tripped()) return latch.cause();
@@ -174,11 +177,12 @@ class RunStorage::Merging {
   BackgroundWork& background_;
 };
 
-Result<std::unique_ptr<RunStorage>> RunStorage::open(StoreOptions options) {
+Result<std::unique_ptr<RunStorage>> RunStorage::open(StoreOptions options, std::uint32_t format) {
+  options.versions.format = format;
   auto lock = StoreDirectory::take(options);
   if (!lock) return lock.error();
   const auto core = std::make_shared<Core>(std::move(*lock), std::move(options));
-  if (auto loaded = core->list.load(); !loaded) return loaded.error();
+  if (auto loaded = core->list.load(format > 1); !loaded) return loaded.error();
   return std::unique_ptr<RunStorage>(new RunStorage(core));
 }
 

@@ -16,10 +16,14 @@ namespace circula::ledger {
 
 class RunStorage final : public DiskStorage {
  public:
+  // Increment it when the files change, or the rows of state/ or index/: nodes then rebuild these stores.
+  static constexpr std::uint32_t kFormat = 2;
   // So many runs, and a write merges before it adds one: the thread has not kept up.
   static constexpr std::size_t kRunsMax = 48;
 
-  [[nodiscard]] static Result<std::unique_ptr<RunStorage>> open(StoreOptions options);
+  // With format 1, whose pages are not compressed, it must only be read.
+  [[nodiscard]] static Result<std::unique_ptr<RunStorage>> open(StoreOptions options,
+                                                                std::uint32_t format = kFormat);
   ~RunStorage() override;
 
   [[nodiscard]] Result<std::optional<Bytes>> get(ByteView key) const override;

@@ -9,18 +9,19 @@
 namespace circula::ledger::runs {
 namespace {
 
-constexpr std::size_t kPageBytes = 4 << 10;       // a look-up reads one
-constexpr std::size_t kSectionBytes = 256 << 10;  // has a row in memory as long as the run is open
+constexpr std::size_t kSectionBytes = 128 << 10;  // has a row in memory as long as the run is open
 
 }  // namespace
 
 Result<std::unique_ptr<RunWriter>> RunWriter::create(DiskCalls& disk, const std::string& directory,
-                                                     Writes writes, std::atomic<std::uint64_t>& written) {
+                                                     Writes writes, PageStyle style,
+                                                     std::atomic<std::uint64_t>& written) {
   std::string path = directory + "/" + file_name(writes);
   const std::string unfinished = path + std::string(kUnfinished);
   Descriptor file(disk, disk.open(unfinished, O_WRONLY | O_CREAT | O_TRUNC));
   if (!file.is_open()) return disk_error("cannot create {}", unfinished);
-  return std::unique_ptr<RunWriter>(new RunWriter(disk, std::move(path), writes, std::move(file), written));
+  return std::unique_ptr<RunWriter>(
+      new RunWriter(disk, std::move(path), writes, style, std::move(file), written));
 }
 
 RunWriter::~RunWriter() {
@@ -31,7 +32,7 @@ Result<void> RunWriter::add(const Change& row) {
   assert(row.key.size() <= kKeyBytesMax && (!row.value || row.value->size() <= kValueBytesMax));
   rows_.add(row);
   keys_.remove(row.key);
-  if (rows_.bytes() < kPageBytes) return {};
+  if (rows_.bytes() < style_.bytes) return {};
   close_rows();
   if (pages_.size() < kSectionBytes) return {};
   close_section();
@@ -55,7 +56,8 @@ Result<void> RunWriter::finish() {
 
 void RunWriter::close_page(PageBuilder& page, Bytes& places) {
   const std::size_t begin = pages_.size();
-  page.finish(pages_);
+  compress_page(page.finish(), style_.level, pages_);
+  page.clear();
   const ByteView bytes = ByteView(pages_).subspan(begin);
   Place{offset_ + begin, static_cast<std::uint32_t>(bytes.size()), checksum_of(bytes)}.put(places);
 }

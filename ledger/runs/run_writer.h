@@ -8,6 +8,7 @@
 #include <memory>
 #include <string>
 
+#include "ledger/runs/page_codec.h"
 #include "ledger/runs/run_format.h"
 #include "ledger/storage/durable_file.h"
 
@@ -18,6 +19,7 @@ class RunWriter {
   // `written` counts the bytes, and must outlive it.
   [[nodiscard]] static Result<std::unique_ptr<RunWriter>> create(DiskCalls& disk,
                                                                  const std::string& directory, Writes writes,
+                                                                 PageStyle style,
                                                                  std::atomic<std::uint64_t>& written);
   ~RunWriter();  // removes an unfinished file
 
@@ -26,9 +28,14 @@ class RunWriter {
   [[nodiscard]] Result<void> finish();
 
  private:
-  RunWriter(DiskCalls& disk, std::string path, Writes writes, Descriptor file,
+  RunWriter(DiskCalls& disk, std::string path, Writes writes, PageStyle style, Descriptor file,
             std::atomic<std::uint64_t>& written)
-      : disk_(disk), path_(std::move(path)), writes_(writes), file_(std::move(file)), written_(written) {}
+      : disk_(disk),
+        path_(std::move(path)),
+        writes_(writes),
+        style_(style),
+        file_(std::move(file)),
+        written_(written) {}
   [[nodiscard]] std::string unfinished_path() const { return path_ + std::string(kUnfinished); }
   [[nodiscard]] ByteView last_key() const { return keys_[keys_.size() - 1].key; }
   // Behind the pages of the section; appends its place to `places`.
@@ -40,6 +47,7 @@ class RunWriter {
   DiskCalls& disk_;
   const std::string path_;
   const Writes writes_;
+  const PageStyle style_;
   Descriptor file_;
   std::atomic<std::uint64_t>& written_;
   PageBuilder rows_, list_, top_;

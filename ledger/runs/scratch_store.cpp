@@ -105,6 +105,7 @@ Result<void> ScratchStore::write(const WriteBatch& batch) {
 // memory_ keeps its rows, because another thread may still be reading them.
 Result<void> ScratchStore::move_to_disk() {
   StoreOptions options;
+  options.instance = Instance::kScratch;
   options.directory = directory_;
   options.disk = files_.get();
   options.on_failure = options.on_read_failure = [this](const Error& cause) { failure_.trip(cause); };

@@ -3,7 +3,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/try.h"
-#include "ledger/state/entry_values.h"
+#include "ledger/state/entry_row.h"
 
 namespace circula::ledger {
 namespace {
@@ -73,15 +73,35 @@ Result<void> visit_numbered(const WriteBehind& rows, KeyRange range, std::uint64
   return count == 0 ? Result<void>() : rows.scan(range, Direction::kForward, visit);
 }
 
-// Heads of one tree: stored from kStoredLevel on, computed from leaves below.
+Bytes subject_key(std::string_view key) {
+  Bytes listed = tagged('k');
+  crypto::put_bytes(listed, key);
+  return listed;
+}
+
+// Nothing if the subject came with a snapshot, and its history is not backfilled yet.
+Result<std::optional<HistoryRow>> first_event(const WriteBehind& rows, const LogIndex& index,
+                                              const SubjectKey& key) {
+  CIRCULA_TRY(const auto listed, rows.get(subject_key(key)));
+  if (!listed || listed->empty()) return std::optional<HistoryRow>();
+  if (listed->size() != kNumberBytes) return corrupt("an event");
+  const std::uint64_t log_index = last_u64(*listed);
+  CIRCULA_TRY(const auto entry, index.entry(log_index));
+  if (!entry) return corrupt("an event");
+  const auto effect = std::ranges::find(entry->effects(), key, &proto::IndexedEffect::subject);
+  if (effect == entry->effects().end()) return corrupt("an event");
+  return std::optional(HistoryRow{0, log_index, Bytes(std::from_range, crypto::as_bytes(effect->effect()))});
+}
+
+// Heads of one tree: stored from `level` on, computed from leaves below.
 class StoredHashes final : public crypto::HashSource {
  public:
   using Leaves = std::function<Result<std::vector<Digest>>(std::uint64_t begin, std::uint64_t end)>;
-  StoredHashes(const WriteBehind& rows, Bytes head_prefix, Leaves leaves)
-      : rows_(rows), head_prefix_(std::move(head_prefix)), leaves_(std::move(leaves)) {}
+  StoredHashes(const WriteBehind& rows, Bytes head_prefix, unsigned level, Leaves leaves)
+      : rows_(rows), head_prefix_(std::move(head_prefix)), level_(level), leaves_(std::move(leaves)) {}
 
   crypto::Result<Digest> subtree(unsigned level, std::uint64_t index) const override {
-    if (level >= kStoredLevel) {
+    if (level >= level_) {
       auto row = rows_.get(head_key(head_prefix_, level, index));
       if (!row || !*row || (*row)->size() != Digest::kSize) return missing("a subtree hash");
       return Digest::from(**row);
@@ -100,6 +120,7 @@ class StoredHashes final : public crypto::HashSource {
 
   const WriteBehind& rows_;
   Bytes head_prefix_;
+  unsigned level_;
   Leaves leaves_;
 };
 
@@ -139,7 +160,10 @@ Result<std::optional<std::uint64_t>> LogIndex::height() const {
 }
 
 Result<std::optional<proto::IndexedEntry>> LogIndex::entry(std::uint64_t index) const {
-  return parse_row<proto::IndexedEntry>(rows_.get(number_key('e', index)), "an entry");
+  CIRCULA_TRY(const auto row, rows_.get(number_key('e', index)));
+  std::optional<proto::IndexedEntry> entry;
+  if (row && !decode_entry_row(*row, entry.emplace())) return corrupt("an entry");
+  return entry;
 }
 
 Result<void> LogIndex::entries(std::uint64_t first,
@@ -148,11 +172,10 @@ Result<void> LogIndex::entries(std::uint64_t first,
   // What is not flushed yet is copied before it is looked at: no more of it than is wanted.
   const KeyRange range{number_key('e', first), end == kToTheEnd ? tagged('e' + 1) : number_key('e', end)};
   Result<void> outcome;
+  proto::IndexedEntry row;  // reuses its memory
   auto scanned =
       visit_numbered(rows_, range, end > first ? end - first : 0, [&](ByteView key, ByteView value) {
-        proto::IndexedEntry row;
-        if (key.size() != 1 + kNumberBytes ||
-            !row.ParseFromArray(value.data(), static_cast<int>(value.size()))) {
+        if (key.size() != 1 + kNumberBytes || !decode_entry_row(value, row)) {
           outcome = corrupt("an entry");
           return false;
         }
@@ -212,6 +235,11 @@ Result<std::vector<HistoryRow>> LogIndex::history(const SubjectKey& key, std::ui
   const Digest key_hash = crypto::sha256(key);
   constexpr std::size_t kBytesMax = std::size_t{24} << 20;
   std::vector<HistoryRow> rows;
+  if (begin == 0 && end > 0) {
+    CIRCULA_TRY(auto first, first_event(rows_, *this, key));
+    if (first) rows.push_back(std::move(*first));
+    begin = 1;
+  }
   if (begin >= end) return rows;
   std::size_t bytes = 0;
   Result<void> outcome;
@@ -257,12 +285,9 @@ Result<std::uint64_t> LogIndex::history_size_at(const SubjectKey& key, std::uint
 
 Result<std::vector<SubjectKey>> LogIndex::subjects(std::string_view prefix, std::string_view after,
                                                    std::size_t limit) const {
-  Bytes whole = tagged('k');
-  crypto::put_bytes(whole, prefix);
-  KeyRange range = KeyRange::prefix(whole);
+  KeyRange range = KeyRange::prefix(subject_key(prefix));
   if (!after.empty()) {
-    range.begin = tagged('k');
-    crypto::put_bytes(range.begin, after);
+    range.begin = subject_key(after);
     crypto::put_u8(range.begin, 0);
   }
   std::vector<SubjectKey> keys;
@@ -297,7 +322,8 @@ Result<std::vector<Digest>> LogIndex::ids_with_prefix(char tag, ByteView prefix,
 
 std::unique_ptr<crypto::HashSource> LogIndex::log_hashes() const {
   return std::make_unique<StoredHashes>(
-      rows_, tagged('t'), [this](std::uint64_t begin, std::uint64_t end) -> Result<std::vector<Digest>> {
+      rows_, tagged('t'), kLogHeadLevel,
+      [this](std::uint64_t begin, std::uint64_t end) -> Result<std::vector<Digest>> {
         std::vector<Digest> leaves;
         auto read = entries(
             begin,
@@ -313,7 +339,7 @@ std::unique_ptr<crypto::HashSource> LogIndex::log_hashes() const {
 
 std::unique_ptr<crypto::HashSource> LogIndex::history_hashes(const SubjectKey& key) const {
   return std::make_unique<StoredHashes>(
-      rows_, digest_key('T', crypto::sha256(key)),
+      rows_, digest_key('T', crypto::sha256(key)), kStoredLevel,
       [this, key](std::uint64_t begin, std::uint64_t end) -> Result<std::vector<Digest>> {
         auto rows = history(key, begin, end);
         if (!rows) return rows.error();
@@ -335,20 +361,17 @@ Result<Bytes> LogIndex::log_tile(unsigned level, std::uint64_t n, std::uint64_t 
 }
 
 void IndexWriter::add_entry(std::uint64_t log_index, const proto::IndexedEntry& row, std::string values) {
-  row.AppendToString(&values);
-  rows_.put(number_key('e', log_index), crypto::as_bytes(values));
+  rows_.put(number_key('e', log_index), crypto::as_bytes(encode_entry_row(row, std::move(values))));
 }
 
 void IndexWriter::add_history(const SubjectKey& key, const HistoryRow& row) {
-  rows_.put(history_key(crypto::sha256(key), row.seq), row.leaf());
-  if (row.seq == 0) add_subject(key);
+  if (row.seq > 0) return rows_.put(history_key(crypto::sha256(key), row.seq), row.leaf());
+  Bytes index;
+  crypto::put_u64be(index, row.log_index);
+  rows_.put(subject_key(key), index);
 }
 
-void IndexWriter::add_subject(const SubjectKey& key) {
-  Bytes listed = tagged('k');
-  crypto::put_bytes(listed, key);
-  rows_.put(listed, {});
-}
+void IndexWriter::add_subject(const SubjectKey& key) { rows_.put(subject_key(key), {}); }
 
 void IndexWriter::add_record(const Digest& record_id, std::uint64_t log_index) {
   Bytes index;
@@ -368,7 +391,7 @@ void IndexWriter::add_block(std::uint64_t height, const proto::IndexedBlock& row
 }
 
 void IndexWriter::add_log_head(unsigned level, std::uint64_t n, const Digest& head) {
-  if (level < kStoredLevel) return;
+  if (level < kLogHeadLevel) return;
   rows_.put(head_key(tagged('t'), level, n), head.view());
 }
 

@@ -2,19 +2,19 @@
 // with its height in it, and rebuilt by executing the chain again.
 //
 // Rows
-//   'e' || be64(log index)                       new values (entry_values.h) || IndexedEntry
+//   'e' || be64(log index)                       IndexedEntry and new values (entry_row.h)
 //   'B' || be64(height)                          IndexedBlock
 //   'r' || record id                             be64(log index), first entry that decided
 //   'v' || envelope id                           IndexedEnvelope
-//   'h' || SHA-256(subject key) || be64(seq)     be64(log index) || effect
-//   't' || u8 level || be64(n)                   head of the main log's n-th full subtree, level 8 and above
-//   'T' || SHA-256(subject key) || u8 level || be64(n)   the same of a history
-//   'k' || subject key                           nothing: the subjects, in order
+//   'h' || SHA-256(subject key) || be64(seq)     be64(log index) || effect; from seq 1
+//   't' || u8 level || be64(n)                   head of the main log's n-th full subtree, level 4 and above
+//   'T' || SHA-256(subject key) || u8 level || be64(n)   the same of a history, level 8 and above
+//   'k' || subject key                           be64(log index) of its first event, which only that entry stores;
+//                                                nothing if it came with a snapshot, until the backfill
 //   'p'                                          be64(height)
 //
-// Heads of smaller subtrees are computed from at most 256 leaves when a proof asks for them; so the tree
-// costs one small row for 128 entries. The set of spent ids (replay/...) has no history rows: state/ holds
-// it.
+// Heads of smaller subtrees are computed from their leaves when a proof asks for them. The set of spent ids
+// (replay/...) has no history rows: state/ holds it.
 //
 // Threads: publish(), flush(), set_aside() and write_aside() as write_behind.h says; everything else from any.
 #pragma once
@@ -55,8 +55,7 @@ class LogIndex {
   [[nodiscard]] Result<void> entries(
       std::uint64_t first, const std::function<bool(std::uint64_t, const proto::IndexedEntry&)>& visit,
       std::uint64_t end = kToTheEnd) const;
-  // For each effect of the entry at `index`, the fields of its subject afterwards. Empty if the entry was indexed by
-  // a release before 0.3.0.
+  // For each effect of the entry at `index`, the fields of its subject afterwards.
   [[nodiscard]] Result<std::vector<std::string>> new_values(std::uint64_t index,
                                                             const proto::IndexedEntry& entry) const;
   [[nodiscard]] Result<std::optional<proto::IndexedBlock>> block(std::uint64_t height) const;

@@ -18,7 +18,6 @@ constexpr std::size_t kIdsAtOnce = 4096;  // read in a few milliseconds
 // the first one seeks in every file of the store.
 constexpr std::uint64_t kEntriesAPortion = 256;
 constexpr std::size_t kIdsAPortion = 320;
-constexpr std::size_t kIdsABlockOfRules1 = 16384;  // audits of version 0.1.0 expect just so many
 
 // Ids that expire in an earlier hour than this have expired.
 std::uint32_t hour_of(std::uint64_t time_ms) { return static_cast<std::uint32_t>(time_ms / kHourMs); }
@@ -257,10 +256,8 @@ Result<Digest> State::apply(const StateChanges& changes) {
   return tree().root();
 }
 
-// Programs of rules 1 alone have no heads, and their audits would call such a row one too many. None of them opens
-// a state/ that has a secret.
 void State::set_aside() {
-  if (secret_) rows_.publish(tree_.take_heads());
+  rows_.publish(tree_.take_heads());
   rows_.set_aside();
 }
 
@@ -291,7 +288,7 @@ void State::publish(const StateChanges& changes, const Position& position) {
   }
   spent_.drop_before(hour_of(position.time_ms));
   const std::uint64_t portions =
-      secret_ ? position.log.size() / kEntriesAPortion - position_->log.size() / kEntriesAPortion : 1;
+      position_ ? position.log.size() / kEntriesAPortion - position_->log.size() / kEntriesAPortion : 0;
   for (std::uint64_t done = 0; done < portions; ++done) drop_expired(position.time_ms, rows);
   rows.put(row_tag(kPositionRow), position.encode());
   if (changes.secret) rows.put(row_tag(kSecretRow), changes.secret->value().view());
@@ -310,17 +307,16 @@ void State::drop_expired(std::uint64_t time_ms, WriteBatch& rows) {
   if (hour_of(time_ms) <= dropped_hour_) return;
   KeyRange range{dropped_below_, row_tag(kSpentRows)};
   crypto::put_u32be(range.end, hour_of(time_ms));
-  const std::size_t most = secret_ ? kIdsAPortion : kIdsABlockOfRules1;
   std::size_t dropped = 0;
   // A row that cannot be read now is dropped with a later block; nothing that executes looks at it.
   const auto scanned = rows_.scan(range, Direction::kForward, [&](ByteView key, ByteView) {
     rows.remove(key);
     dropped_below_.assign(key.begin(), key.end());
     dropped_below_.push_back(0);  // behind it: scans see it until the block is published
-    return ++dropped < most;
+    return ++dropped < kIdsAPortion;
   });
-  if (scanned && dropped < most) dropped_hour_ = hour_of(time_ms);
-  if (secret_ && dropped > 0) rows.put(row_tag(kDroppedRow), dropped_below_);
+  if (scanned && dropped < kIdsAPortion) dropped_hour_ = hour_of(time_ms);
+  if (dropped > 0) rows.put(row_tag(kDroppedRow), dropped_below_);
 }
 
 }  // namespace circula::ledger

@@ -7,10 +7,10 @@
 //   'd' || u64be(time_ms) || key || 0x00 || u16be(rule)     due work; no value
 //                                        a row with an owner has owner || 0x01 before the key
 //   'x' || u32be(expiry hour) || record id                   u64be(log index)
-//   'w'                                                      the key below which no 'x' row is left, from rules 2 on
+//   'w'                                                      the key below which no 'x' row is left
 //   'p'                                                      position
 //   'n'                                                      the nodes' secret[32], from rules 2 on
-//   't' ...                                                  heads of the tree (subject_tree.h), from rules 2 on
+//   't' ...                                                  heads of the tree (subject_tree.h)
 //
 // Invariants: 1. all rows of a position are published together, so a crash leaves one whole position;
 // 2. tree() is the tree over exactly the subjects of position(); 3. after a storage fault nothing is applied;

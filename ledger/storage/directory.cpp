@@ -46,15 +46,6 @@ std::optional<Versions> parse(std::string_view text) {
   return Versions{*format, *rules};
 }
 
-Result<Versions> read_version(DiskCalls& disk, const std::string& directory) {
-  const auto content = read_file(disk, version_path(directory), kVersionFileBytesMax);
-  if (!content) return content.error();
-  const auto found = parse(crypto::as_text(*content));
-  if (!found)
-    return error(Code::E_STORAGE_CORRUPT, UserMessage("{} is not a version file", version_path(directory)));
-  return *found;
-}
-
 Result<void> write_version(DiskCalls& disk, const std::string& directory, Versions versions) {
   return write_file_durably(disk, version_path(directory), crypto::as_bytes(version_text(versions)));
 }
@@ -85,6 +76,15 @@ Result<void> sync_ancestors(DiskCalls& disk, std::string path) {
 }
 
 }  // namespace
+
+Result<Versions> read_version(DiskCalls& disk, const std::string& directory) {
+  const auto content = read_file(disk, version_path(directory), kVersionFileBytesMax);
+  if (!content) return content.error();
+  const auto found = parse(crypto::as_text(*content));
+  if (!found)
+    return error(Code::E_STORAGE_CORRUPT, UserMessage("{} is not a version file", version_path(directory)));
+  return *found;
+}
 
 Result<DirectoryLock> DirectoryLock::take(DiskCalls& disk, const std::string& directory) {
   if (auto created = create_directory(disk, directory); !created) return created.error();

@@ -24,7 +24,7 @@ struct Versions {
   bool operator==(const Versions&) const = default;
 };
 
-// The newest that this program knows.
+// The newest that this program knows. Derived stores have a format of their own (RunStorage::kFormat).
 inline constexpr Versions kVersions{.format = 1, .rules = 5};
 
 // Holds the directory until it is destroyed.
@@ -36,6 +36,8 @@ class DirectoryLock {
   explicit DirectoryLock(Descriptor file) : file_(std::move(file)) {}
   Descriptor file_;
 };
+
+[[nodiscard]] Result<Versions> read_version(DiskCalls& disk, const std::string& directory);
 
 // Creates the directory when it is missing, writes VERSION into an empty one, and compares it otherwise.
 // Take the lock first: `take` creates the directory as well.

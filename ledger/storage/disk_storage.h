@@ -20,7 +20,7 @@
 namespace circula::ledger {
 
 // What an instance holds decides how it is tuned.
-enum class Instance : std::uint8_t { kChain, kMeta, kState, kIndex, kViews };
+enum class Instance : std::uint8_t { kChain, kMeta, kState, kIndex, kViews, kScratch };
 
 struct StoreOptions {
   Instance instance = Instance::kState;
@@ -33,7 +33,6 @@ struct StoreOptions {
   bool notes_corruption = false;
   // LevelDB's write buffer, or a step of a merge of runs. 0: the instance's own; tests make it small.
   std::size_t work_bytes = 0;
-  bool wants_runs = false;  // see ledger/runs/open_store.h
   // Called on the reading thread, before get() or scan() returns the error.
   FailureListener on_read_failure = {};
 };

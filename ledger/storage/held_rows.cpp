@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <boost/sort/pdqsort/pdqsort.hpp>
 #include <boost/unordered/unordered_flat_set.hpp>
-#include <memory_resource>
 #include <mutex>
 
 #include "ledger/storage/seeded_hash.h"
@@ -131,17 +130,31 @@ class RowOrder {
   std::vector<std::ptrdiff_t> ends_{0};  // 0, then that of each stretch
 };
 
+// Memory that is freed all at once. Its pieces have one size, so the allocator reuses those of the previous flush. Ever
+// larger ones would come from the kernel, which clears them first.
+class RowMemory {
+ public:
+  // Never null, also for no bytes. Aligned for a HeldRow.
+  std::uint8_t* take(std::size_t bytes) {
+    bytes = (bytes / alignof(HeldRow) + 1) * alignof(HeldRow);
+    if (bytes > left_.size()) {
+      const std::size_t size = std::max(bytes, pieces_.empty() ? kFirstBytes : kPieceBytes);
+      left_ = {pieces_.emplace_back(std::make_unique_for_overwrite<std::uint8_t[]>(size)).get(), size};
+    }
+    return std::exchange(left_, left_.subspan(bytes)).data();
+  }
+
+ private:
+  static constexpr std::size_t kFirstBytes = 4 << 10, kPieceBytes = 256 << 10;
+
+  std::vector<std::unique_ptr<std::uint8_t[]>> pieces_;
+  std::span<std::uint8_t> left_;
+};
+
 }  // namespace
 
 struct HeldRows::Inside {
-  // Never null, also of no bytes.
-  const std::uint8_t* keep(ByteView some) {
-    auto* place = static_cast<std::uint8_t*>(memory.allocate(std::max<std::size_t>(some.size(), 1), 1));
-    std::copy_n(some.data(), some.size(), place);  // GCC 12 makes a loop of ranges::copy
-    return place;
-  }
-
-  std::pmr::monotonic_buffer_resource memory;
+  RowMemory memory;
   boost::unordered_flat_set<HashedRow> by_key;
   RowOrder order;
   std::size_t bytes = 0;
@@ -151,12 +164,15 @@ HeldRows::HeldRows() : inside_(std::make_unique<Inside>()) {}
 HeldRows::~HeldRows() = default;
 
 void HeldRows::add(const Row& row) {
-  HeldRow* held = std::pmr::polymorphic_allocator<>(&inside_->memory).new_object<HeldRow>();
-  held->key = {inside_->keep(row.key), row.key.size()};
+  const ByteView value = row.value.value_or(ByteView());
+  std::uint8_t* const place = inside_->memory.take(sizeof(HeldRow) + row.key.size() + value.size());
+  std::uint8_t* const value_place = std::copy_n(row.key.data(), row.key.size(), place + sizeof(HeldRow));
+  std::copy_n(value.data(), value.size(), value_place);
+  auto* const held = new (place) HeldRow{{place + sizeof(HeldRow), row.key.size()}};
   const auto [known, is_new] = inside_->by_key.insert(HashedRow(*held));
   if (is_new) inside_->order.add(*held);
-  known->row->value = row.value ? inside_->keep(*row.value) : nullptr;
-  known->row->value_bytes = row.value ? row.value->size() : 0;
+  known->row->value = row.value ? value_place : nullptr;
+  known->row->value_bytes = value.size();
   inside_->bytes += row.key.size() + known->row->value_bytes;
 }
 

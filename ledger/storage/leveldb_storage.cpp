@@ -44,6 +44,7 @@ Tuning tuning_of(Instance instance) {
       return {32 * kMiB, 8 * kMiB, 4 * kKiB, 64 * kMiB, 150, true};
     case Instance::kIndex:
     case Instance::kViews:
+    case Instance::kScratch:
       break;
   }
   return {32 * kMiB, 32 * kMiB, 8 * kKiB, 64 * kMiB, 150, true};

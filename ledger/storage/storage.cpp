@@ -12,13 +12,13 @@ WriteBatch::WriteBatch(std::vector<Change> changes, std::shared_ptr<const void> 
 
 void WriteBatch::put(ByteView key, ByteView value) {
   marks_.push_back({content_.size(), key.size(), value.size(), true});
-  content_.insert(content_.end(), key.begin(), key.end());
-  content_.insert(content_.end(), value.begin(), value.end());
+  content_.append_range(key);
+  content_.append_range(value);
 }
 
 void WriteBatch::remove(ByteView key) {
   marks_.push_back({content_.size(), key.size(), 0, false});
-  content_.insert(content_.end(), key.begin(), key.end());
+  content_.append_range(key);
 }
 
 void WriteBatch::append(const WriteBatch& later) {

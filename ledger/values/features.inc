@@ -53,8 +53,6 @@ CIRCULA_FEATURE(kLargeReadSets, 2, "[Subjects that a record can touch](common.md
                 "2,048", "4,096")
 CIRCULA_FEATURE(kExplicitRules, 2, "Rules version in configurations and block entries",
                 "Omitted", "Included")
-CIRCULA_FEATURE(kLsmStore, 2, "[Storage](../../internals/design-decisions.md#lsm-store) of `state/` and `index/`",
-                "LevelDB", "LSM store")
 CIRCULA_FEATURE(kApprovedKeyRecovery, 3, "[Key recovery](members.md#key-recover)",
                 "One exchange suffices",
                 "Requires a second institution; for an institution's key, two thirds of the voters")

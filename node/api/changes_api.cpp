@@ -134,11 +134,6 @@ class ChangesPage {
 
   ledger::Result<void> add_effects(std::uint64_t index, const IndexedEntry& entry) {
     CIRCULA_TRY(const auto values, backend_.index().new_values(index, entry));
-    if (values.empty())
-      return error(Code::E_STATE,
-                   UserMessage("this node indexed entry {} before version 0.3.0, without values; its "
-                               "operator must stop it, move state/ and index/ aside and start it again",
-                               index));
     json::object change = time_;
     change["index"] = number_text(index);
     const auto record = record_entry(entry);
@@ -260,7 +255,7 @@ Routes change_routes(const ContextPtr& context) {
             {"wait_ms", "how long to wait for the next entry, default 0", "Patience"},
             {"proof", "1: add the entries, a checkpoint and a consistency proof", "YesOrNo"}}),
        {},
-       {Code::E_CONNECTIONS, Code::E_STATE},
+       {Code::E_CONNECTIONS},
        [](const Request& request) { return request.query_value("wait_ms").value_or("0") != "0"; }}};
 }
 

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "crypto/try.h"
 #include "ledger/format/canonical.h"
 #include "ledger/storage/directory.h"
 #include "ledger/storage/disk_reserve.h"
 #include "ledger/storage/durable_file.h"
-#include "ledger/values/feature.h"
 #include "node/runtime/event_log.h"
 #include "node/runtime/fault_log.h"
 
@@ -19,26 +19,10 @@ using ledger::error;
 using ledger::Result;
 
 constexpr std::uint64_t kSubjectsPerLine = 500'000;  // some seconds
-constexpr std::uint64_t kMovedBytesPerLine = 1 << 30;
 
 Result<std::unique_ptr<ledger::Storage>> open_named(const StorageOptions& options, ledger::Instance instance,
-                                                    const std::string& name, std::uint32_t rules = 1) {
-  const ledger::StoreOptions chosen =
-      store_options(options.disk, options.directory + "/" + name, instance, rules);
-  auto opened = options.open(name, chosen);
-  if (!opened) return opened;
-  const auto goes_on = [&, next_line = std::uint64_t{0}](std::uint64_t bytes) mutable {
-    if (bytes >= next_line) {
-      log_event(LogLevel::kInfo, "moves_rows", {{"store", name}, {"bytes", bytes}});
-      next_line = bytes + kMovedBytesPerLine;
-    }
-    return !options.told_to_stop || !options.told_to_stop();
-  };
-  const auto moved = ledger::move_to_a_run(**opened, chosen, goes_on);
-  if (!moved) return moved.error();
-  if (!*moved) return opened;
-  opened->reset();
-  return options.open(name, chosen);
+                                                    const std::string& name) {
+  return options.open(name, store_options(options.disk, options.directory + "/" + name, instance));
 }
 
 std::uint32_t newest_rules(const ChainStore::Recovered& recovered) {
@@ -47,11 +31,9 @@ std::uint32_t newest_rules(const ChainStore::Recovered& recovered) {
 
 Result<void> open_state(const ledger::Genesis& genesis, const StorageOptions& options, std::uint32_t rules,
                         NodeStorage& storage) {
-  // Those that are there before their rows are moved, and new ones before they get any.
-  if (auto marked = mark_rules(options.disk, options.directory, rules); !marked) return marked;
-  auto state = open_named(options, ledger::Instance::kState, "state", rules);
+  auto state = open_named(options, ledger::Instance::kState, "state");
   if (!state) return state.error();
-  auto index = open_named(options, ledger::Instance::kIndex, "index", rules);
+  auto index = open_named(options, ledger::Instance::kIndex, "index");
   if (!index) return index.error();
   if (auto marked = mark_rules(options.disk, options.directory, rules); !marked) return marked;
   const auto goes_on = [&options, told = std::uint64_t{0}](std::uint64_t subjects) mutable {
@@ -76,9 +58,9 @@ Result<void> open_state(const ledger::Genesis& genesis, const StorageOptions& op
 
 Result<void> begin(const ledger::Genesis& genesis, const StorageOptions& options, const std::string& name,
                    ChainStore& store, const ChainStore::Recovered& present) {
-  auto state = open_named(options, ledger::Instance::kState, name, newest_rules(present));
+  auto state = open_named(options, ledger::Instance::kState, name);
   if (!state) return state.error();
-  auto index = open_named(options, ledger::Instance::kIndex, "index", newest_rules(present));
+  auto index = open_named(options, ledger::Instance::kIndex, "index");
   if (!index) return index.error();
   return options.begin({genesis, **state, **index, store}, present);
 }
@@ -255,16 +237,39 @@ Result<void> check_can_begin_anew(const ChainStore& store) {
                            *kept + 1));
 }
 
+// Leaves the directory as after the loss of state/ and index/. They go last, each in one rename, so the next start
+// continues after a crash.
+Result<void> drop_other_formats(const StorageOptions& options, ChainStore& store) {
+  const auto is_other = [&](const char* name) {
+    return ledger::has_other_format(options.disk, options.directory + name);
+  };
+  const std::string quarantine = options.directory + "/quarantine-state";
+  if (is_other("/state") || is_other("/index")) {
+    CIRCULA_TRY(const auto recovered, store.recover());
+    if (!recovered.log)
+      return error(Code::E_FORMAT_VERSION,
+                   "this node is backfilling its history; run the previous version until it logs "
+                   "history_complete, and then upgrade it");
+    log_event(LogLevel::kInfo, "state_migrated", {{"blocks", recovered.tip.height}});
+    CIRCULA_TRY(store.forget_base());
+    CIRCULA_TRY(remove_store(options.disk, options.directory + "/ahead"));
+    CIRCULA_TRY(remove_store(options.disk, options.directory + "/past"));
+    CIRCULA_TRY(move_state_away(options));
+  }
+  return is_other("/quarantine-state/state") || is_other("/quarantine-state/index")
+             ? remove_quarantine(options.disk, quarantine)
+             : Result<void>();
+}
+
 }  // namespace
 
-ledger::StoreOptions store_options(ledger::DiskCalls& disk, std::string directory, ledger::Instance instance,
-                                   std::uint32_t rules) {
+ledger::StoreOptions store_options(ledger::DiskCalls& disk, std::string directory,
+                                   ledger::Instance instance) {
   ledger::StoreOptions options;
   options.instance = instance;
   options.directory = std::move(directory);
   options.disk = &disk;
   options.notes_corruption = instance == ledger::Instance::kState || instance == ledger::Instance::kIndex;
-  options.wants_runs = has_feature(rules, ledger::Feature::kLsmStore);
   return options;
 }
 
@@ -323,6 +328,7 @@ Result<StartedStorage> start_storage(const ledger::Genesis& genesis, const Stora
   auto chain = open_chain(genesis, options);
   if (!chain) return chain.error();
   NodeStorage storage = std::move(*chain);
+  CIRCULA_TRY(drop_other_formats(options, *storage.store));
   auto recovered = recover(genesis, options, *storage.store);
   if (!recovered) return recovered.error();
   if (auto changed = change_states(options, *storage.store); !changed) return changed.error();

@@ -2,7 +2,8 @@
 // node.
 //
 //   chain/ and meta/   must be whole: E_STORAGE_CORRUPT otherwise, and the node does not start
-//   state/ and index/  can be made again from chain/: what is corrupt is moved to quarantine-state/
+//   state/ and index/  can be made again from chain/: what is corrupt is moved to quarantine-state/,
+//                      and what has another release's format is removed
 //   ahead/             the state of a snapshot that a node far behind is skipping ahead to, until it is whole
 //   past/              the state that it had before: what lies between is executed on it
 //                      (node/chain/past_fill.h)
@@ -39,7 +40,7 @@ struct StorageOptions {
   std::function<ledger::Result<void>(const SnapshotJoin::Place& place, const ChainStore::Recovered& present)>
       begin = {};
   bool skips_ahead = false;  // also a chain that is not empty: it is far behind
-  // Asked between blocks when many are executed, while all subjects are read, and while rows are moved to runs.
+  // Asked between blocks when many are executed, and while all subjects are read.
   std::function<bool()> told_to_stop = {};
   std::size_t subject_cache_bytes = ledger::SubjectCache::kBytesMax;
 };
@@ -49,10 +50,8 @@ struct StartedStorage {
   Replica::Restored restored;  // with the incarnation of this start
 };
 
-// Of a store of a node. What is made by later rules than 1 lies in runs; programs that have only those know LevelDB
-// alone.
 [[nodiscard]] ledger::StoreOptions store_options(ledger::DiskCalls& disk, std::string directory,
-                                                 ledger::Instance instance, std::uint32_t rules);
+                                                 ledger::Instance instance);
 
 // From now on only a program that has these rules opens the stores of this directory; chain/ first, since all
 // others are made from it. To be done before a block that brings them is written: an older program would take it

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -18,6 +19,7 @@ using ledger::WriteBatch;
 
 constexpr std::uint8_t kRowsOfView = 'r';
 constexpr std::uint8_t kListRows = 1;
+constexpr std::size_t kUsualRowBytes = 128;
 
 Bytes own_row(const SubjectKey& key, ListGroup group) {
   Bytes row{kRowsOfView, static_cast<std::uint8_t>(group)};
@@ -48,7 +50,6 @@ RelatedSubject decode_subject(ByteView bytes) {
 }
 
 Bytes begin_of(const RelatedList& list) {
-  constexpr std::size_t kUsualRowBytes = 128;
   Bytes row;
   row.reserve(kUsualRowBytes);
   crypto::put_u8(row, kRowsOfView);
@@ -65,11 +66,27 @@ Bytes row_at(Bytes begin, const RelatedPlace& place) {
   return begin;
 }
 
+// The subject of the list's kind that has the list's name as its id. Empty if the name is no id.
+SubjectKey key_by_id(const RelatedList& list) {
+  if (list.name.size() != ledger::ShortId::kSize) return {};
+  return std::string(ledger::row_of(list.kind).prefix) + "/" + crypto::to_hex(crypto::as_bytes(list.name));
+}
+
 void each_list_row(const SubjectKey& key, const RelatedSubject& subject,
                    const std::function<void(const Bytes&)>& visit) {
   const RelatedPlace place{~subject.newest_entry, key};
   const ledger::SubjectKind kind = ledger::kind_of(key);
-  for (const Name& name : subject.names) visit(row_at(begin_of({name, kind, subject.waits}), place));
+  for (const Name& name : subject.names) {
+    if (key_by_id({name, kind}) != key) visit(row_at(begin_of({name, kind, subject.waits}), place));
+  }
+}
+
+// Nothing if the subject is not in the list.
+ledger::Result<std::optional<RelatedPlace>> place_in(const ledger::WriteBehind& rows, const RelatedList& list,
+                                                     const SubjectKey& key) {
+  CIRCULA_TRY(const auto subject, find_related(rows, key));
+  const bool is_in = subject && subject->names.contains(list.name) && (subject->waits || !list.waits);
+  return is_in ? std::optional(RelatedPlace{~subject->newest_entry, key}) : std::nullopt;
 }
 
 ledger::Result<std::vector<RelatedPlace>> places_at(const ledger::WriteBehind& rows, const Bytes& begin,
@@ -111,6 +128,7 @@ void put_related(ledger::WriteBehind& rows, const SubjectKey& key,
                  const std::optional<RelatedSubject>& before, const RelatedSubject& now, ListGroup group) {
   if (before == now) return;
   WriteBatch changes;
+  changes.reserve(2 * now.names.size() + 1, 2 * (now.names.size() + 1) * kUsualRowBytes);
   if (before) each_list_row(key, *before, [&changes](const Bytes& row) { changes.remove(row); });
   each_list_row(key, now, [&changes](const Bytes& row) { changes.put(row, {}); });
   changes.put(own_row(key, group), encode(now));
@@ -121,22 +139,26 @@ ledger::Result<std::vector<RelatedPlace>> related_places(const ledger::WriteBehi
                                                          const RelatedList& list,
                                                          const std::optional<RelatedPlace>& after,
                                                          std::size_t limit) {
-  auto found = places_at(rows, begin_of({list.name, list.kind, true}), after, limit);
-  if (!found || list.waits) return found;
-  const auto others = places_at(rows, begin_of(list), after, limit);
-  if (!others) return others.error();
-  const auto added = found->insert(found->end(), others->begin(), others->end());
-  std::inplace_merge(found->begin(), added, found->end());
-  found->resize(std::min(found->size(), limit));
+  CIRCULA_TRY(auto found, places_at(rows, begin_of({list.name, list.kind, true}), after, limit));
+  const auto merge = [&found](std::vector<RelatedPlace> others) {
+    std::ranges::inplace_merge(found, found.insert_range(found.end(), others | std::views::as_rvalue));
+  };
+  if (!list.waits) {
+    CIRCULA_TRY(auto closed, places_at(rows, begin_of(list), after, limit));
+    merge(std::move(closed));
+  }
+  if (const SubjectKey key = key_by_id(list); !key.empty()) {
+    CIRCULA_TRY(const auto own, place_in(rows, list, key));
+    if (own > after) merge({*own});
+  }
+  found.resize(std::min(found.size(), limit));
   return found;
 }
 
 ledger::Result<bool> is_listed(const ledger::WriteBehind& rows, const RelatedList& list,
                                const RelatedPlace& place) {
-  auto row = rows.get(row_at(begin_of(list), place));
-  if (row && !*row && !list.waits) row = rows.get(row_at(begin_of({list.name, list.kind, true}), place));
-  if (!row) return row.error();
-  return row->has_value();
+  CIRCULA_TRY(const auto found, place_in(rows, list, place.key));
+  return found == place;
 }
 
 }  // namespace circula::node::views

@@ -1,6 +1,6 @@
 // Lists of the subjects that name an organisation or an object, the newest change first: a list for each name
 // and kind, and one with those alone that are open (ledger/state/task.h). A subject has one row for each name,
-// so the whole list is read from two places.
+// so the whole list is read from two places. In the list of its own id, its first row stands in for that one.
 //
 // Rows, after 'r'
 //   0 || key                                       u64be(newest entry) || u8 waits || (u8 length || name)*

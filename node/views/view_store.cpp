@@ -20,7 +20,6 @@ Result<std::unique_ptr<ViewStore>> ViewStore::open(const std::string& directory,
   options.directory = directory;
   options.notes_corruption = true;
   options.on_failure = options.on_read_failure = on_failure;
-  options.wants_runs = true;
   auto opened = ledger::open_store(std::move(options));
   if (opened) return std::unique_ptr<ViewStore>(new ViewStore(std::move(*opened)));
   const Code code = opened.error().code;

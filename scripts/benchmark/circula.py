@@ -27,10 +27,6 @@ def grow(place, records, *options):
         return [dict(zip(COLUMNS, map(float, line.split()))) for line in file if line.split()[0].isdigit()]
 
 
-def size_of(folder):
-    return sum(os.path.getsize(os.path.join(at, file)) for at, _, files in os.walk(folder) for file in files)
-
-
 class Circula:
     def __init__(self, place, views=True, program=CIRCULA):
         """`views`: whether the voters have them. `program` runs the nodes; the load always comes from this commit."""

@@ -36,7 +36,7 @@ find_library(SQLITECPP_LIBRARY SQLiteCpp REQUIRED)
 find_library(SQLITE_LIBRARY sqlite3 REQUIRED)
 find_library(CURL_LIBRARY curl REQUIRED)
 
-# Rotated gateway logs.
+# Rotated gateway logs. Zstandard also compresses the derived stores.
 foreach(name z bz2 lzma zstd)
   find_library(${name}_LIBRARY ${name} REQUIRED)
   list(APPEND COMPRESSION_LIBRARIES ${${name}_LIBRARY})

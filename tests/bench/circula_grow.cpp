@@ -7,8 +7,7 @@
 // that the stores wrote a record, and the memory of the process.
 //
 // --state-only leaves out signatures and chain/: for looking at execution alone. No node starts from that.
-// --rules-1 founds the chain with the released rules, whose state/ and index/ are LevelDB.
-// --rules-2 to --rules-4 found a chain that 0.2.0 to 0.4.0 can run.
+// --rules-1 to --rules-4 found the chain with these older rules.
 // --demo appends the records to the stopped demo in DIR, which advances its clock by the notice period.
 // --deposits makes all records deposits into the account of "buyer" at "exchange-a": for a long statement.
 // --deals spreads reported deals over the next 360 days, and writes only the first node's directory: for audits.

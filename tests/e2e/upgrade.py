@@ -105,6 +105,9 @@ class Cluster:
 
     def restart(self, node, program):
         """Starts a stopped node with `program`, and waits until it has caught up."""
+        if program != circula:  # a downgrade
+            for store in "state", "index", "views":
+                shutil.rmtree(self.directory / str(node) / store, ignore_errors=True)
         run("up", "--dir", self.directory, program=program)
         version = answer("version", program=program)["version"]
         eventually(f"node {node} has caught up with {version}", lambda: self.is_whole(node))
@@ -412,6 +415,9 @@ def upgrade_newest(scratch):
             records_go_on(writers)
         check_acknowledged(cluster, writers)
     cluster.audit(cluster.learners[0], rolled_back)
+    continued = answer("audit", "--dir", directory / str(rolled_back), "--continue", directory / "files/last.audit")
+    assert continued["findings"] == 0, continued
+    print("ok    an audit that the release saved continues on rebuilt stores", flush=True)
 
 
 def refuse_old_node(scratch):

@@ -7,7 +7,7 @@
 #include "crypto/encoding.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/proof/chain_file.h"
-#include "ledger/storage/leveldb_storage.h"
+#include "ledger/runs/open_store.h"
 #include "tests/ledger/record_numbers.h"
 
 namespace circula::ledger::testing {
@@ -108,7 +108,7 @@ void AuditSample::store(const std::string& directory) const {
     StoreOptions options;
     options.instance = instance;
     options.directory = directory + "/" + name;
-    auto opened = LevelDbStorage::open(options);
+    auto opened = open_store(options);
     EXPECT_TRUE(opened) << opened.error().detail;
     return std::move(*opened);
   };

@@ -57,9 +57,8 @@ ledger::Result<void> NodeDisk::mark_rules(const ledger::Block& block) {
   return node::mark_rules(disk_, kDirectory, block);
 }
 
-ledger::Result<std::unique_ptr<ledger::Storage>> NodeDisk::open_past(std::uint32_t rules) {
-  auto options =
-      node::store_options(disk_, std::string(kDirectory) + "/past", ledger::Instance::kState, rules);
+ledger::Result<std::unique_ptr<ledger::Storage>> NodeDisk::open_past() {
+  auto options = node::store_options(disk_, std::string(kDirectory) + "/past", ledger::Instance::kState);
   options.notes_corruption = false;  // nothing here makes it again
   return use([&] { return open(std::move(options)); });
 }
@@ -75,7 +74,6 @@ ledger::Result<node::Replica::Restored> NodeDisk::start(Begin begin, bool skips_
   if (!started) return started.error();
   std::vector<std::string> names;
   (void)disk_.list(kDirectory, names);
-  sometimes<"a node starts from runs">(dynamic_cast<SimStorage&>(*started->storage.state).is_runs());
   sometimes<"a torn tail is cut">(std::ranges::count(names, "quarantine") != 0);
   sometimes<"rotten state is made again">(std::ranges::count(names, "quarantine-state") != 0);
   storage_ = std::move(started->storage);

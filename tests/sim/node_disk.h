@@ -41,7 +41,7 @@ class NodeDisk {
   // As a node does before it writes the block.
   [[nodiscard]] ledger::Result<void> mark_rules(const ledger::Block& block);
   // Where the past is executed (node/chain/past_fill.h). Closed before the node stops.
-  [[nodiscard]] ledger::Result<std::unique_ptr<ledger::Storage>> open_past(std::uint32_t rules);
+  [[nodiscard]] ledger::Result<std::unique_ptr<ledger::Storage>> open_past();
   // Of this start. The node gives it back, destroyed, before it stops.
   [[nodiscard]] std::unique_ptr<ledger::Ledger> take_ledger() { return std::move(storage_.ledger); }
 

@@ -21,17 +21,16 @@ using Rows = std::map<Bytes, Bytes>;
 
 constexpr std::uint64_t kSeeds = kSanitized ? 5 : 40;
 constexpr std::uint64_t kCutsPerSeed = 12;
-constexpr std::uint64_t kLongLifeCalls = 600;  // enough to open, also when rows are moved
+constexpr std::uint64_t kLongLifeCalls = 600;  // enough to open
 
-// kMoved: LevelDB for some lives, and then runs are wanted.
-enum class Store { kLevelDb, kRuns, kMoved };
+enum class Store { kLevelDb, kRuns };
 
 // One database, and what it must hold.
 class Trial {
  public:
   Trial(SimDisk& disk, std::uint64_t seed, Store store)
-      : disk_(disk), store_(store), random_(seed), large_ppm_(random_.chance(200'000) ? 500'000 : 30'000) {
-    options_.instance = ledger::Instance::kState;
+      : disk_(disk), random_(seed), large_ppm_(random_.chance(200'000) ? 500'000 : 30'000) {
+    options_.instance = store == Store::kRuns ? ledger::Instance::kState : ledger::Instance::kChain;
     options_.directory = "/state";
     options_.disk = &disk;
     // The least that LevelDB takes: tables and compactions come soon. Merges take many steps.
@@ -42,8 +41,7 @@ class Trial {
   std::string live() { return live(random_.below(random_.chance(500'000) ? 30 : kLongLifeCalls)); }
   std::string live(std::uint64_t calls) {
     disk_.lose_power_in(calls);
-    options_.wants_runs = store_ == Store::kRuns || (store_ == Store::kMoved && ++lives_ > kCutsPerSeed / 3);
-    auto opened = open();
+    auto opened = SimStorage::open(options_);
     std::string wrong;
     if (opened) {
       wrong = compare(**opened);
@@ -60,20 +58,7 @@ class Trial {
 
   [[nodiscard]] std::uint64_t batches() const { return batches_; }
 
-  [[nodiscard]] bool has_run_on_runs() const { return has_run_on_runs_; }
-
  private:
-  ledger::Result<std::unique_ptr<SimStorage>> open() {
-    auto opened = SimStorage::open(options_);
-    if (!opened) return opened;
-    has_run_on_runs_ = has_run_on_runs_ || (*opened)->is_runs();
-    const auto moved = ledger::move_to_a_run(**opened, options_);
-    if (!moved) return moved.error();
-    if (!*moved) return opened;
-    opened->reset();
-    return open();
-  }
-
   std::string compare(const ledger::Storage& storage) {
     Rows found;
     const auto scanned = storage.scan(ledger::KeyRange::all(), ledger::Direction::kForward,
@@ -110,19 +95,15 @@ class Trial {
   }
 
   SimDisk& disk_;
-  Store store_;
   Random random_;
   std::uint64_t large_ppm_;  // of values: then nearly every batch fills the write buffer
   ledger::StoreOptions options_;
   Rows acknowledged_;
   Rows with_last_;  // and the batch that was not acknowledged
   std::uint64_t batches_ = 0;
-  std::uint64_t lives_ = 0;
-  bool has_run_on_runs_ = false;
 };
 
 void expect_nothing_lost(Store store) {
-  std::uint64_t on_runs = 0;
   std::uint64_t batches = 0;
   for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
     SimDisk disk(seed);
@@ -131,15 +112,12 @@ void expect_nothing_lost(Store store) {
       ASSERT_EQ(trial.live(), "") << "seed " << seed << ", life " << cut;
     ASSERT_EQ(trial.live(kLongLifeCalls), "") << "seed " << seed << ", the last life";
     batches += trial.batches();
-    on_runs += trial.has_run_on_runs() ? 1 : 0;
   }
   EXPECT_GT(batches, 10 * kSeeds);
-  EXPECT_EQ(on_runs, store == Store::kLevelDb ? 0 : kSeeds);
 }
 
 TEST(PowerCuts, lose_nothing_acknowledged_and_tear_no_batch) { expect_nothing_lost(Store::kLevelDb); }
 TEST(PowerCuts, lose_nothing_of_runs_while_they_are_merged) { expect_nothing_lost(Store::kRuns); }
-TEST(PowerCuts, lose_nothing_while_rows_are_moved_to_a_run) { expect_nothing_lost(Store::kMoved); }
 
 template <class Disk>
 bool shows_a_fault(Store store) {

@@ -103,7 +103,7 @@ Result<void> SimNode::begin_past() {
   auto base = files_->store().base();
   if (!base) return base.error();
   if (*base == 0) return {};
-  auto state = files_->open_past(ledger_->rules().number());
+  auto state = files_->open_past();
   if (!state) return state.error();
   past_state_ = std::move(*state);
   auto fill =

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "ledger/runs/open_store.h"
 #include "ledger/storage/leveldb_storage.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/provoked_error.h"
@@ -64,7 +65,7 @@ TEST(AuditDirectory, waits_for_the_node_to_be_down) {
   StoreOptions options;
   options.directory = scratch / "node/index";
   options.instance = Instance::kIndex;
-  const auto running = LevelDbStorage::open(options);
+  const auto running = open_store(options);
   ASSERT_TRUE(running);
   EXPECT_EQ(name(audit_directory(scratch / "node", sample.genesis).error().code), "E_STORAGE_LOCKED");
 }
@@ -96,7 +97,7 @@ std::vector<Row> all_rows(const std::string& directory) {
     StoreOptions options;
     options.instance = instance;
     options.directory = directory + "/" + name;
-    const auto storage = LevelDbStorage::open(options);
+    const auto storage = open_store(options);
     if (!storage) continue;
     EXPECT_TRUE((*storage)->scan(KeyRange::all(), Direction::kForward, [&](ByteView key, ByteView value) {
       rows.push_back({{key.begin(), key.end()}, {value.begin(), value.end()}});
@@ -139,6 +140,35 @@ TEST(AuditDirectory, finds_a_flipped_bit_in_any_file_or_it_changed_nothing) {
   }
   EXPECT_GT(flips, 40U);
   EXPECT_LT(harmless, flips / 2) << flips;
+}
+
+TEST(AuditDirectory, compares_the_blocks_in_an_index_of_an_earlier_release) {
+  AuditSample sample;
+  const ScratchDirectory scratch;
+  sample.store(scratch / "node");
+  const std::uint64_t roots = audit_directory(scratch / "node", sample.genesis).value().roots_compared;
+  std::filesystem::remove_all(scratch / "node/index");
+  const auto audit_after = [&](const WriteBatch& rows) {
+    StoreOptions options;
+    options.directory = scratch / "node/index";
+    EXPECT_TRUE(LevelDbStorage::open(options).value()->write(rows));
+    return audit_directory(scratch / "node", sample.genesis).value();
+  };
+  WriteBatch earlier;
+  ASSERT_TRUE(
+      sample.chain.index().scan(KeyRange::all(), Direction::kForward, [&](ByteView key, ByteView value) {
+        earlier.put(key, key.front() == 'e' ? ByteView() : value);
+        return true;
+      }));
+  const AuditReport report = audit_after(earlier);
+  EXPECT_TRUE(report.good());
+  EXPECT_EQ(report.roots_compared, roots);
+  EXPECT_EQ(report.findings.observed().kept.back().text,
+            "index/ was written by an earlier release, so only its blocks were compared");
+
+  IndexWriter forged;
+  forged.add_block(sample.blocks.size(), {});
+  EXPECT_FALSE(audit_after(forged.rows()).good());
 }
 
 TEST(AuditDirectory, finds_a_gap_in_the_chain) {

@@ -12,7 +12,7 @@
 #include "ledger/format/membership.h"
 #include "ledger/members/govern.pb.h"
 #include "ledger/members/identity.pb.h"
-#include "ledger/state/entry_values.h"
+#include "ledger/state/entry_row.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/record_numbers.h"
 
@@ -187,13 +187,13 @@ void change(Storage& storage, const Bytes& key, const std::optional<Bytes>& valu
   ASSERT_TRUE(storage.write(batch));
 }
 
-TEST(Audit, finds_an_altered_value_of_the_change_feed_but_accepts_an_entry_without_values) {
+TEST(Audit, finds_an_altered_or_missing_value_of_the_change_feed) {
   AuditSample sample;
   Storage& index = sample.chain.index();
   const Bytes key = first_key(index, 'e');
   const proto::IndexedEntry entry = sample.chain.ledger().index().entry(0).value().value();
   const auto store = [&](const std::string& values) {
-    change(index, key, bytes_of(values + entry.SerializeAsString()));
+    change(index, key, bytes_of(encode_entry_row(entry, values)));
   };
   StateChanges forged;
   for (const proto::IndexedEffect& effect : entry.effects())
@@ -201,7 +201,7 @@ TEST(Audit, finds_an_altered_value_of_the_change_feed_but_accepts_an_entry_witho
   store(encode_entry_values(entry, forged));
   EXPECT_EQ(sample.findings(), "I05");
   store("");
-  EXPECT_EQ(sample.findings(), "none");
+  EXPECT_EQ(sample.findings(), "I05");
 }
 
 // Somebody who may write to the disk changes a row and seals it again. No root commits where a record is

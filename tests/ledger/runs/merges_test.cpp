@@ -152,10 +152,11 @@ TEST_F(Merged, large_runs_are_freed_in_steps_when_nobody_reads_them_any_more) {
   auto before = store_->snapshot().value();
   write_runs(4, 20'000);
   std::filesystem::create_hard_link(path_of({2, 2}), scratch_ / "copy");
+  const std::uint64_t copied_bytes = std::filesystem::file_size(scratch_ / "copy");
   work_.run();
   EXPECT_EQ(files(), "1-5");
   EXPECT_EQ(count_rows(*before).value(), 20'000U);
-  EXPECT_EQ(std::filesystem::file_size(scratch_ / "copy"), bytes);
+  EXPECT_EQ(std::filesystem::file_size(scratch_ / "copy"), copied_bytes);
 
   disk_.cut_to.clear();
   before.reset();

@@ -3,7 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <deque>
+#include <random>
 
 #include "ledger/runs/open_store.h"
 #include "ledger/runs/run_format.h"
@@ -17,7 +19,13 @@ inline Bytes key_of(std::uint32_t number) {
   return key;
 }
 
-inline Bytes value_of(std::uint32_t number) { return Bytes(100, static_cast<std::uint8_t>(number)); }
+// It does not compress, so that a test can choose the size of a run.
+inline Bytes value_of(std::uint32_t number) {
+  Bytes value(100);
+  std::ranges::generate(
+      value, [draw = std::ranlux24_base(number + 1)]() mutable { return static_cast<std::uint8_t>(draw()); });
+  return value;
+}
 
 // [begin, end), each `every`-th.
 inline WriteBatch numbered(std::uint32_t begin, std::uint32_t end, std::uint32_t every = 1) {
@@ -73,7 +81,6 @@ class RunsTest : public ::testing::Test {
     options_.directory = scratch_ / "state";
     options_.disk = &disk_;
     options_.background = &work_;
-    options_.wants_runs = true;
   }
   ~RunsTest() override { close(); }
 

@@ -1,4 +1,4 @@
-// What a directory is opened as, by the files in it.
+// What opening a directory of runs makes of the files in it.
 #include "ledger/runs/open_store.h"
 
 #include "tests/ledger/runs/numbered_rows.h"
@@ -8,30 +8,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-class OpenStore : public RunsTest {
- protected:
-  static constexpr std::uint32_t kRows = 6'000;  // more than two sections
-
-  void fill_a_leveldb() {
-    options_.background = nullptr;
-    options_.wants_runs = false;
-    ASSERT_TRUE(open());
-    ASSERT_TRUE(store_->write(numbered(0, kRows)));
-    ASSERT_FALSE(move_to_a_run(*store_, options_).value());
-    options_.wants_runs = true;
-    ASSERT_TRUE(open());
-  }
-  [[nodiscard]] bool is_leveldb() const { return fs::exists(options_.directory + "/CURRENT"); }
-};
-
-TEST_F(OpenStore, takes_runs_for_runs_also_when_nobody_wants_them) {
-  ASSERT_TRUE(open());
-  ASSERT_TRUE(store_->write(numbered(0, 3)));
-  options_.wants_runs = false;
-  ASSERT_TRUE(open());
-  EXPECT_EQ(count_rows(*store_).value(), 3U);
-  EXPECT_EQ(files(), "1-1");
-}
+using OpenStore = RunsTest;
 
 TEST_F(OpenStore, removes_what_a_crash_left_of_merges) {
   ASSERT_TRUE(open());
@@ -55,32 +32,17 @@ TEST_F(OpenStore, refuses_runs_with_a_gap_and_changes_nothing) {
   EXPECT_EQ(files(), "1-1 3-3");
 }
 
-TEST_F(OpenStore, has_all_rows_of_a_leveldb_after_they_were_moved) {
-  ASSERT_NO_FATAL_FAILURE(fill_a_leveldb());
-  ASSERT_TRUE(move_to_a_run(*store_, options_).value());
+TEST_F(OpenStore, refuses_the_format_of_another_release_and_changes_nothing) {
+  EXPECT_FALSE(has_other_format(disk_, options_.directory));
   ASSERT_TRUE(open());
-  EXPECT_EQ(files(), "1-1");
-  EXPECT_EQ(count_rows(*store_).value(), kRows);
-  EXPECT_FALSE(move_to_a_run(*store_, options_).value());
-}
-
-TEST_F(OpenStore, keeps_a_leveldb_while_there_is_no_room_to_move_it) {
-  ASSERT_NO_FATAL_FAILURE(fill_a_leveldb());
-  disk_.free = directory_bytes(disk_, options_.directory).value();
-  EXPECT_FALSE(move_to_a_run(*store_, options_).value());
-  ASSERT_TRUE(open());
-  EXPECT_TRUE(is_leveldb());
-  EXPECT_EQ(count_rows(*store_).value(), kRows);
-}
-
-TEST_F(OpenStore, keeps_a_leveldb_whose_move_was_stopped) {
-  ASSERT_NO_FATAL_FAILURE(fill_a_leveldb());
-  EXPECT_EQ(move_to_a_run(*store_, options_, [](std::uint64_t) { return false; }).error().code,
-            Code::E_UNAVAILABLE);
-  EXPECT_EQ(files().find(".run"), std::string::npos);
-  ASSERT_TRUE(open());
-  EXPECT_TRUE(is_leveldb());
-  EXPECT_EQ(count_rows(*store_).value(), kRows);
+  ASSERT_TRUE(store_->write(numbered(0, 3)));
+  EXPECT_FALSE(has_other_format(disk_, options_.directory));
+  for (const std::string format : {"1", "3"}) {
+    test::write_text(options_.directory + "/VERSION", "circula directory\nformat " + format + "\nrules 5\n");
+    EXPECT_TRUE(has_other_format(disk_, options_.directory));
+    EXPECT_EQ(open().error().code, Code::E_FORMAT_VERSION);
+    EXPECT_EQ(files(), "1-1");
+  }
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 
 #include <random>
 
+#include "ledger/runs/page_codec.h"
 #include "tests/ledger/runs/numbered_rows.h"
 
 namespace circula::ledger::runs::testing {
@@ -42,6 +43,24 @@ TEST_F(RunFiles, hold_the_longest_key_and_a_value_larger_than_a_section) {
   EXPECT_EQ(store_->get(key_of(2)).value(), value_of(2));
 }
 
+TEST_F(RunFiles, store_alike_rows_in_a_fraction_of_their_size) {
+  WriteBatch batch;
+  for (std::uint32_t number = 0; number < 5'000; ++number) batch.put(key_of(number), value_of(0));
+  ASSERT_TRUE(open());
+  ASSERT_TRUE(store_->write(batch));
+  EXPECT_LT(std::filesystem::file_size(path_of({1, 1})), batch.size_bytes() / 4);
+}
+
+TEST(PageCodec, refuses_a_frame_that_is_cut_or_claims_more_than_a_page_can_have) {
+  Bytes frame;
+  compress_page(value_of(1), 1, frame);
+  EXPECT_EQ(decompress_page(frame), value_of(1));
+  for (std::size_t size = 0; size < frame.size(); ++size)
+    EXPECT_FALSE(decompress_page(ByteView(frame).first(size)));
+  // The magic number, and a header with a content size of 2^40.
+  EXPECT_FALSE(decompress_page(Bytes{0x28, 0xb5, 0x2f, 0xfd, 0xe0, 0, 0, 0, 0, 0, 1, 0, 0, 1, 0, 0}));
+}
+
 TEST_F(RunFiles, let_no_changed_byte_and_no_cut_pass) {
   constexpr std::uint32_t kRows = 45;  // two pages
   ASSERT_TRUE(open());
@@ -77,7 +96,7 @@ TEST_F(RunFiles, of_a_stranger_are_refused_when_a_list_leads_nowhere) {
     Bytes file, places, footer;
     const auto close_page = [&file](PageBuilder& page, Bytes& out) {
       const std::size_t begin = file.size();
-      page.finish(file);
+      compress_page(page.finish(), 1, file);
       const ByteView bytes = ByteView(file).subspan(begin);
       Place{begin, static_cast<std::uint32_t>(bytes.size()), checksum_of(bytes)}.put(out);
     };
@@ -101,8 +120,7 @@ TEST(Page, has_no_row_outside_its_bytes_whatever_its_marks_say) {
   PageBuilder builder;
   const WriteBatch rows = numbered(0, 3);
   for (std::size_t at = 0; at < rows.size(); ++at) builder.add(rows[at]);
-  Bytes whole;
-  builder.finish(whole);
+  const Bytes whole(std::from_range, builder.finish());
   std::mt19937 random(1);
   int parsed = 0, refused = 0;
   for (int trial = 0; trial < 5'000; ++trial) {

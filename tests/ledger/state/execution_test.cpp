@@ -386,14 +386,12 @@ Position position_after(const State& state, std::uint32_t hour, std::uint32_t en
 }
 
 // How many ids state/ has after each block, when 1,000 have expired at once and blocks spend so many new ones.
-std::vector<std::size_t> ids_after_an_hour(const std::optional<NodeSecret>& secret,
-                                           const std::vector<std::uint32_t>& blocks) {
+std::vector<std::size_t> ids_after_an_hour(const std::vector<std::uint32_t>& blocks) {
   MemoryStorage storage;
   const auto state = State::open(storage).value();
   std::uint32_t spent = 0;
   const auto spend = [&](std::uint32_t hour, std::uint32_t count) {
     StateChanges changes;
-    changes.secret = secret;
     while (changes.spent.size() < count) changes.spent[{hour, crypto::sha256(std::to_string(spent++))}] = 0;
     state->publish(changes, position_after(*state, hour, count));
     EXPECT_TRUE(state->flush());
@@ -409,12 +407,8 @@ std::vector<std::size_t> ids_after_an_hour(const std::optional<NodeSecret>& secr
 }
 
 TEST(State, drops_expired_ids_a_little_faster_than_it_spends_new_ones) {
-  EXPECT_EQ(ids_after_an_hour(NodeSecret(), {23, 1, 255, 257, 256, 256}),
+  EXPECT_EQ(ids_after_an_hour({23, 1, 255, 257, 256, 256}),
             (std::vector<std::size_t>{1'023, 704, 959, 576, 792, 1'048}));
-}
-
-TEST(State, drops_expired_ids_with_rules_1_as_audits_of_the_released_program_expect) {
-  EXPECT_EQ(ids_after_an_hour(std::nullopt, {100, 100}), (std::vector<std::size_t>{100, 200}));
 }
 
 // A scan steps over each row that was removed, and the first block after a start took seconds for that. A row that

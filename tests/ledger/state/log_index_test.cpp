@@ -73,5 +73,28 @@ TEST_F(NumberedRows, of_a_short_history_are_not_sought_in_every_file) {
   EXPECT_EQ(counted.scans, 0U);
 }
 
+TEST(FirstEvent, is_read_from_its_entry_and_missing_until_a_snapshot_is_backfilled) {
+  proto::IndexedEntry entry;
+  IndexWriter writer;
+  for (const auto& [subject, seq] : {std::pair{"asset/1", 0U}, {"asset/2", 0U}, {"asset/2", 1U}}) {
+    const Bytes effect{static_cast<std::uint8_t>(entry.effects_size())};
+    entry.add_effects()->set_subject(subject);
+    entry.mutable_effects()->rbegin()->set_effect(std::string(effect.begin(), effect.end()));
+    writer.add_history(subject, {seq, 7, effect});
+  }
+  writer.add_entry(7, entry);
+  writer.add_subject("asset/3");
+  MemoryStorage storage;
+  ASSERT_TRUE(storage.write(writer.rows()));
+  const LogIndex index(storage);
+
+  const std::vector<HistoryRow> rows = index.history("asset/2", 0, 9).value();
+  ASSERT_EQ(rows.size(), 2U);
+  EXPECT_EQ(rows[0].leaf(), (HistoryRow{0, 7, {1}}.leaf()));
+  EXPECT_EQ(rows[1].leaf(), (HistoryRow{1, 7, {2}}.leaf()));
+  EXPECT_TRUE(index.history("asset/3", 0, 1).value().empty());
+  EXPECT_EQ(index.subjects("asset/", "", 9).value().size(), 3U);
+}
+
 }  // namespace
 }  // namespace circula::ledger::testing

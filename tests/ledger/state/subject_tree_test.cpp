@@ -261,17 +261,5 @@ TEST_F(SubjectTreeTest, computes_a_bounded_root_without_keeping_or_spilling_the_
   change(0, 10);
 }
 
-// A program that has no other rules says in an audit that such a row is one too many.
-TEST(SubjectTree, has_no_rows_of_its_own_before_rules_2) {
-  TestChain chain({.rules = 1});
-  const auto has_heads = [&] {
-    chain.reopen();
-    return chain.state().first(KeyRange::prefix(row_tag(kHeadRows))).value().has_value();
-  };
-  EXPECT_FALSE(has_heads());
-  (void)chain.step_to_rules_2();
-  EXPECT_TRUE(has_heads());
-}
-
 }  // namespace
 }  // namespace circula::ledger::testing

@@ -51,7 +51,7 @@ struct OnDisk {
     StoreOptions options;
     options.directory = scratch / "state";
     options.work_bytes = 65536;
-    options.wants_runs = kInRuns;
+    options.instance = kInRuns ? Instance::kState : Instance::kChain;
     return open_store(options);
   }
 };

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <climits>
+
 #include "crypto/encoding.h"
 #include "tests/ledger/faulty_disk.h"
 #include "tests/ledger/test_chain.h"
@@ -14,12 +16,23 @@ namespace fs = std::filesystem;
 
 class SmallDisk : public ledger::test::UnsyncedDisk {
  public:
-  std::optional<std::uint64_t> free;  // else that of this machine
+  std::optional<std::uint64_t> free;      // else that of this machine
+  std::atomic<int> steps_left = INT_MAX;  // renames and removals, after which all of them fail
 
   int free_space(const std::string& path, std::uint64_t& free_bytes) override {
     if (!free) return UnsyncedDisk::free_space(path, free_bytes);
     free_bytes = *free;
     return 0;
+  }
+  int rename(const std::string& from, const std::string& to) override {
+    return ends() ? -1 : UnsyncedDisk::rename(from, to);
+  }
+  int unlink(const std::string& path) override { return ends() ? -1 : UnsyncedDisk::unlink(path); }
+
+ private:
+  bool ends() {
+    errno = EIO;
+    return --steps_left < 0;
   }
 };
 
@@ -80,7 +93,7 @@ class NodeStorageTest : public ::testing::Test {
   void flip_a_bit_of(const Bytes& key) const {
     int found = 0;
     for (const auto& entry : fs::directory_iterator(scratch_.path() / "state")) {
-      if (entry.path().extension() != (is_leveldb("state") ? ".ldb" : ".run")) continue;
+      if (entry.path().extension() != ".run") continue;
       std::string content = ledger::test::read_text(entry.path());
       const std::size_t at = content.find(crypto::as_text(ByteView(key).last(16)));
       if (at == std::string::npos) continue;
@@ -91,8 +104,23 @@ class NodeStorageTest : public ::testing::Test {
     ASSERT_EQ(found, 1);
   }
 
-  [[nodiscard]] bool is_leveldb(const char* store) const {
-    return fs::exists(scratch_.path() / store / "CURRENT");
+  void store_final_blocks(int count) {
+    for (int block = 0; block < count; ++block) (void)chain_.execute({});
+    const ledger::Position& position = chain_.ledger().position();
+    const StartedStorage started = start();
+    for (const ledger::Block& block : chain_.blocks())
+      ASSERT_TRUE(
+          started.storage.store->write({{{}, std::nullopt, {std::make_shared<ledger::Block>(block)}}}));
+    ASSERT_TRUE(started.storage.store->save_checkpoints(
+        std::nullopt,
+        FinalCheckpoint{position.height, position.log.size(), position.log.root(), chain_.final_note()}));
+  }
+
+  void give_stores_the_earlier_format() {
+    for (const std::string store : {"state", "index"}) {
+      ledger::test::write_text(scratch_ / (store + "/VERSION"), "circula directory\nformat 1\nrules 5\n");
+      ledger::test::write_text(scratch_ / (store + "/0000000001-0000000009.run"), "uncompressed");
+    }
   }
 
   ledger::testing::TestChain chain_;
@@ -135,17 +163,7 @@ TEST_F(NodeStorageTest, goes_on_with_what_it_has_when_there_is_no_room_to_skip_a
 // memory until the end, and heard no signal.
 TEST_F(NodeStorageTest, goes_on_after_a_stop_with_the_blocks_that_are_not_executed_yet) {
   constexpr int kBlocks = 3;
-  for (int block = 0; block < kBlocks; ++block) (void)chain_.execute({});
-  const ledger::Position& position = chain_.ledger().position();
-  {
-    const StartedStorage started = start();
-    for (const ledger::Block& block : chain_.blocks())
-      ASSERT_TRUE(
-          started.storage.store->write({{{}, std::nullopt, {std::make_shared<ledger::Block>(block)}}}));
-    ASSERT_TRUE(started.storage.store->save_checkpoints(
-        std::nullopt,
-        FinalCheckpoint{position.height, position.log.size(), position.log.root(), chain_.final_note()}));
-  }
+  store_final_blocks(kBlocks);
   int stops = 0;
   for (;;) {
     StorageOptions stopped{{}, disk_, {}};
@@ -158,39 +176,40 @@ TEST_F(NodeStorageTest, goes_on_after_a_stop_with_the_blocks_that_are_not_execut
   EXPECT_EQ(stops, kBlocks);
 }
 
-class NodeStorageOnRules1 : public NodeStorageTest {
- protected:
-  NodeStorageOnRules1() : NodeStorageTest({.rules = 1}) {}
-};
-
-// The released program opens LevelDB alone, and no directory that has later rules than 1.
-TEST_F(NodeStorageOnRules1, moves_the_rows_to_runs_at_the_first_start_with_rules_2) {
-  const auto execute_newest = [&] {
+TEST_F(NodeStorageTest, rebuilds_stores_of_an_earlier_format_wherever_the_first_attempt_ends) {
+  store_final_blocks(3);
+  for (int steps = 0;; ++steps) {
+    SCOPED_TRACE(steps);
+    give_stores_the_earlier_format();
+    disk_.steps_left = steps;
+    (void)try_to_start({{}, disk_, {}});
+    const bool has_ended = disk_.steps_left.exchange(INT_MAX) < 0;
     const StartedStorage started = start();
-    const auto block = std::make_shared<ledger::Block>(chain_.blocks().back());
-    ASSERT_TRUE(started.storage.store->write({{{}, std::nullopt, {block}}}));
-    ASSERT_TRUE(started.storage.ledger->execute(*block));
-    ASSERT_TRUE(started.storage.ledger->flush());
-  };
-  (void)chain_.execute({});
-  execute_newest();
-  (void)chain_.step_to_rules_2();
-  execute_newest();
-  EXPECT_TRUE(is_leveldb("state") && is_leveldb("index"));
-  for (int starts = 0; starts < 2; ++starts) {
-    const StartedStorage started = start();
-    EXPECT_FALSE(is_leveldb("state") || is_leveldb("index"));
-    EXPECT_TRUE(is_leveldb("chain") && is_leveldb("meta"));
-    EXPECT_EQ(started.restored.executed.height, 2U);
+    EXPECT_EQ(started.restored.executed.height, 3U);
     EXPECT_EQ(started.storage.ledger->state_root(), chain_.ledger().state_root());
+    EXPECT_FALSE(fs::exists(scratch_ / "quarantine-state/state/0000000001-0000000009.run"));
+    EXPECT_FALSE(fs::exists(scratch_ / "quarantine-state/index/0000000001-0000000009.run"));
+    if (has_ended) continue;
+    EXPECT_GT(steps, 8);
+    break;
   }
-  EXPECT_FALSE(fs::exists(scratch_.path() / "quarantine-state"));
+}
+
+TEST_F(NodeStorageTest, keeps_stores_of_an_earlier_format_while_it_lacks_the_blocks_to_rebuild_them) {
+  store_final_blocks(1);
+  for (int block = 0; block < 2; ++block) (void)chain_.execute({});
+  ASSERT_TRUE(start().storage.store->begin_at(chain_.blocks().back(), {}, {}));
+  give_stores_the_earlier_format();
+  const auto before = told();
+  EXPECT_EQ(try_to_start({{}, disk_, {}}).error().code, ledger::Code::E_FORMAT_VERSION);
+  EXPECT_TRUE(told() == before);
+  EXPECT_TRUE(fs::exists(scratch_ / "state/0000000001-0000000009.run"));
 }
 
 // There is no block yet: what a beginning has left in state/ is worth nothing.
 TEST_F(NodeStorageTest, begins_anew_on_a_state_that_is_corrupt) {
   { (void)start(); }
-  ledger::test::write_text(scratch_.path() / "state" / "CURRENT", "MANIFEST-000000\n");
+  ledger::test::write_text(scratch_ / "state/0000000001-0000000009.run", "rotten");
   EXPECT_EQ(times_begun(), 1);
   EXPECT_TRUE(fs::exists(scratch_.path() / "quarantine-state" / "state"));
 }
@@ -242,7 +261,7 @@ TEST_F(NodeStorageTest, keeps_no_copy_of_a_corrupt_state_without_room_for_it) {
   { (void)start(); }
   for (const bool has_room : {true, false}) {
     if (!has_room) disk_.free = 0;
-    ledger::test::write_text(scratch_.path() / "state" / "CURRENT", "MANIFEST-000000\n");
+    ledger::test::write_text(scratch_ / "state/0000000001-0000000009.run", "rotten");
     ASSERT_TRUE(try_to_start({{}, disk_, {}}));
     EXPECT_EQ(fs::exists(scratch_.path() / "quarantine-state"), has_room);
   }
@@ -251,7 +270,7 @@ TEST_F(NodeStorageTest, keeps_no_copy_of_a_corrupt_state_without_room_for_it) {
 // Only a block of state/ that is read at a start was found and made again. With rot in another one the node
 // ended at the first read of it, after every start anew.
 TEST_F(NodeStorageTest, makes_a_state_again_that_was_found_corrupt_while_the_node_ran) {
-  constexpr std::uint32_t kRows = 1'000;  // many blocks of a table
+  constexpr std::uint32_t kRows = 1'000;  // many pages
   {
     const StartedStorage started = start();
     ledger::WriteBatch batch;
@@ -259,7 +278,6 @@ TEST_F(NodeStorageTest, makes_a_state_again_that_was_found_corrupt_while_the_nod
     ASSERT_TRUE(started.storage.ledger->flush());
     ASSERT_TRUE(started.storage.state->write(batch));
   }
-  { (void)start(); }  // moves the log into a table
   const Bytes rotten = spent_row(kRows / 2);
   flip_a_bit_of(rotten);
   {

@@ -1,28 +1,12 @@
-#include "ledger/state/entry_values.h"
+#include "ledger/state/entry_row.h"
 
-#include <google/protobuf/io/coded_stream.h>
-
-#include <array>
+#include <boost/endian/conversion.hpp>
 
 #include "crypto/encoding.h"
 
 namespace circula::ledger {
-namespace {
-
-constexpr std::uint8_t kValuesTag =
-    proto::IndexedEntry::kErrorDetailFieldNumber << 3 | 2;  // length-delimited
-
-void append_values_field(std::string& row, ByteView content) {
-  std::array<std::uint8_t, 6> head{kValuesTag};
-  std::uint8_t* end = google::protobuf::io::CodedOutputStream::WriteVarint32ToArray(
-      static_cast<std::uint32_t>(content.size()), &head[1]);
-  row.append(crypto::as_text(ByteView(head.data(), end))).append(crypto::as_text(content));
-}
-
-}  // namespace
 
 std::string encode_entry_values(const proto::IndexedEntry& entry, const StateChanges& changes) {
-  if (entry.effects().empty()) return {};
   Bytes values;
   for (const proto::IndexedEffect& effect : entry.effects()) {
     const std::string& value = changes.subjects.at(effect.subject()).fields;
@@ -31,20 +15,27 @@ std::string encode_entry_values(const proto::IndexedEntry& entry, const StateCha
     crypto::put_u32be(values, static_cast<std::uint32_t>(value.size()));
     if (!is_shared) crypto::put_bytes(values, value);
   }
-  std::string row;
-  append_values_field(row, values);
-  append_values_field(row, {});
-  return row;
+  return std::string(crypto::as_text(values));
+}
+
+std::string encode_entry_row(const proto::IndexedEntry& entry, std::string values) {
+  const auto size = static_cast<std::uint32_t>(entry.ByteSizeLong());
+  auto* const row = reinterpret_cast<std::uint8_t*>(values.insert(0, sizeof size + size, '\0').data());
+  boost::endian::store_big_u32(row, size);
+  entry.SerializeWithCachedSizesToArray(row + sizeof size);
+  return values;
+}
+
+bool decode_entry_row(ByteView row, proto::IndexedEntry& entry) {
+  crypto::Reader in(row);
+  const ByteView bytes = in.bytes(in.u32be());
+  return in.ok() && entry.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
 }
 
 std::optional<std::vector<std::string>> decode_entry_values(ByteView row, const proto::IndexedEntry& entry) {
   std::vector<std::string> values;
-  google::protobuf::io::CodedInputStream field(row.data(), static_cast<int>(row.size()));
-  if (field.ReadTag() != kValuesTag) return values;
-  int length = 0;
-  std::string content;
-  if (!field.ReadVarintSizeAsInt(&length) || !field.ReadString(&content, length)) return std::nullopt;
-  crypto::Reader in(crypto::as_bytes(content));
+  crypto::Reader in(row);
+  (void)in.bytes(in.u32be());
   for (const proto::IndexedEffect& effect : entry.effects()) {
     const ByteView bytes = crypto::as_bytes(effect.effect());
     const bool is_shared = in.u8() != 0;
