@@ -132,9 +132,13 @@ Result<bool> is_ready(Shell& shell, const Cluster& cluster, const ClusterNode& n
 
 // A line of progress, if the end of the log says that the node is executing its stored blocks.
 std::string replay_progress(const Cluster& cluster, const ClusterNode& node) {
-  static const RE2 event(R"((?s).*executes_what_is_final.*height\D+(\d+)\D+(\d+)[^\n]*\n?)");
+  static const RE2 numbers(R"(height\D+(\d+)\D+(\d+))");
+  const std::string log = last_lines(log_file(cluster, node));
+  const std::size_t at = log.rfind("executes_what_is_final");
   std::string height, last;
-  if (!RE2::FullMatch(last_lines(log_file(cluster, node)), event, &height, &last)) return {};
+  if (at == std::string::npos || log.find("node_ready", at) != std::string::npos ||
+      !RE2::PartialMatch(log.substr(at), numbers, &height, &last))
+    return {};
   return tr("Node {} is replaying its chain: block {} of {}", node.id, height, last);
 }
 
