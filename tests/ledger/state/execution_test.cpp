@@ -270,9 +270,8 @@ TEST(Execution, spent_ids_go_when_their_hour_has_passed) {
   (void)chain.execute({});
   EXPECT_TRUE(is_spent()) << "it may still come again";
   chain.advance_ms(2 * 3'600'000);
-  // From rules 2 on, rows are removed once every 256 log entries.
-  const int blocks = chain.ledger().rules().number() == 1 ? 1 : 256;
-  for (int block = 0; block < blocks; ++block) (void)chain.execute({});
+  // Rows are removed once every 256 log entries.
+  for (int block = 0; block < 256; ++block) (void)chain.execute({});
   EXPECT_FALSE(is_spent());
 }
 
