@@ -218,7 +218,7 @@ Result<std::string> report_page(Shell& shell, const ledger::AuditReport& report)
 
 Result<void> save_output(Shell& shell, const std::string& file, std::string_view content) {
   CIRCULA_TRY(write_text(file, content));
-  if (!shell.json()) shell.terminal().note(tr("Saved {}", file));
+  shell.terminal().note(tr("Saved {}", file));
   return {};
 }
 
@@ -279,7 +279,7 @@ Result<void> keep_position(Shell& shell, const std::string& path) {
   if (failure)
     return error(Code::E_FILE,
                  UserMessage("{}: {}", UserMessage("cannot write {}", path), failure.message()));
-  if (!shell.json()) shell.terminal().note(tr("To resume from here next time, use --continue {}", path));
+  shell.terminal().note(tr("To resume from here next time, use --continue {}", path));
   return {};
 }
 

@@ -47,7 +47,7 @@ Result<void> review_and_sign(Importer& importer, const std::string& review,
   if (!terminal.style().yes) {
     CIRCULA_TRY(const bool agreed, terminal.confirm(shown, tr("Sign all these records?")));
     if (!agreed) return declined("not signed");
-  } else if (!importer.shell.json()) {
+  } else {
     terminal.note(shown);
   }
   for (DraftFile* draft : drafts) {
@@ -67,7 +67,7 @@ Result<void> resend_interrupted(Importer& importer) {
   const OutboxContent outbox = read_outbox(importer.home, importer.chain_id);
   for (const OutboxEntry& entry : outbox.entries) {
     if (!is_import_record(entry.envelope->records().front().fields)) continue;
-    if (!importer.shell.json()) importer.shell.terminal().note(tr("Resuming an interrupted import."));
+    importer.shell.terminal().note(tr("Resuming an interrupted import."));
     const auto sent = deliver(importer, entry);
     if (!sent && sent.error().code != Code::E_EXPIRED) return sent.error();
   }

@@ -235,7 +235,7 @@ Result<int> import_file(const imports::Kind& kind, Shell& shell, const Arguments
     CIRCULA_TRY(keep_rows_of(importer.home.settings.oid, sheet));
   }
   resolve_files(kind, importer.home.settings.oid, std::filesystem::path(path).parent_path(), sheet);
-  if (!shell.json() && !sheet.ignored.empty())
+  if (!sheet.ignored.empty())
     shell.terminal().note(tr("Ignored columns: {}. To import one, use --column NAME=HEADING.",
                              tables::excerpts(sheet.ignored)));
 

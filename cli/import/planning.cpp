@@ -144,7 +144,7 @@ Result<void> keep_recorded_reversals(Importer& importer, const imports::Kind& ki
 void show_progress(Shell& shell, const std::string& activity, std::size_t before, std::size_t done,
                    std::size_t total) {
   constexpr std::size_t kStep = 1'000;
-  if (!shell.json() && (done == total || before / kStep != done / kStep))
+  if (done == total || before / kStep != done / kStep)
     shell.terminal().note(fmt::format("  {} {}/{}", activity, done, total));
 }
 

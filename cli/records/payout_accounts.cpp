@@ -138,11 +138,10 @@ Result<void> register_account(Making& making) {
   const std::string last_four = making.arguments.text("last-four");
   CIRCULA_TRY(check_last_four(details, last_four, path));
   making.body["account"] = details.digest;
-  if (!making.shell.json())
-    making.shell.terminal().note(
-        tr("Send {} and the account details to your settlement bank. The account becomes usable one day "
-           "after the bank confirms it (immediately on a chain made by `circula up`).",
-           salt_path));
+  making.shell.terminal().note(
+      tr("Send {} and the account details to your settlement bank. The account becomes usable one day "
+         "after the bank confirms it (immediately on a chain made by `circula up`).",
+         salt_path));
   return {};
 }
 
@@ -160,9 +159,8 @@ Result<void> confirm_account(Making& making) {
   }
   CIRCULA_TRY(check_last_four(details, account.last_four(), path));
   making.body["account"] = details.digest;
-  if (!making.shell.json())
-    making.shell.terminal().note(tr("The details in {} match those that {} registered as {}.", path, payee,
-                                    quoted_text(account_name(account))));
+  making.shell.terminal().note(tr("The details in {} match those that {} registered as {}.", path, payee,
+                                  quoted_text(account_name(account))));
   return {};
 }
 

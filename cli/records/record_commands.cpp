@@ -142,8 +142,7 @@ Result<void> revoke_ended_hosting(Shell& shell, Names& names) {
     CIRCULA_TRY(auto drafted, draft_record(shell, client, names, revocation, {}));
     CIRCULA_TRY(sign_with_own_keys(shell, home, drafted.draft));
     CIRCULA_TRY(submit_once(shell, client, drafted.draft, {}));
-    if (!shell.json())
-      shell.terminal().note(tr("Revoked the hosting mandate {}, which is no longer needed.", id));
+    shell.terminal().note(tr("Revoked the hosting mandate {}, which is no longer needed.", id));
   }
   return {};
 }

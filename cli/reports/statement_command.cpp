@@ -148,7 +148,7 @@ Result<void> write_proofs(Shell& shell, NodeClient& client, const std::string& f
     const std::string path = ++number == 1 ? file : file + "." + std::to_string(number);
     CIRCULA_TRY(check_file_size(bundle, ledger::kBundleFileBytesMax));
     CIRCULA_TRY(write_proof(client, path, bundle, Details::kAll));
-    if (!shell.json() && exists(details_path(path)))
+    if (exists(details_path(path)))
       shell.terminal().note(
           tr("Saved the proof in {}, and its names and posting dates in {}. Keep both files together.", path,
              details_path(path)));

@@ -55,10 +55,10 @@ Result<void> SoldData::publish(const std::string& product) const {
     CIRCULA_TRY(const auto publication, connector::plan_publication(run_.names(), path_, {product}));
     CIRCULA_TRY(connector::Store(config_.store).publish(path_, product, publication));
   }
-  if (Shell& shell = run_.self().shell; !shell.json())
-    shell.terminal().note(shell.terminal().good() + " " +
-                          (folder_ ? tr("Copy the folder into the connector's store")
-                                   : tr("Copy the file into the connector's store")));
+  Shell& shell = run_.self().shell;
+  shell.terminal().note(shell.terminal().good() + " " +
+                        (folder_ ? tr("Copy the folder into the connector's store")
+                                 : tr("Copy the file into the connector's store")));
   return {};
 }
 

@@ -164,7 +164,7 @@ class FolderDownload {
   Result<std::uint64_t> stage(const folders::Statement& statement, const Mirror::Update& update) {
     std::map<crypto::Digest, std::uint64_t> sizes;
     std::uint64_t room = statement.size_bytes - std::min(statement.size_bytes, update.kept_bytes);
-    if (!update.written.empty() && !shell_.json())
+    if (!update.written.empty())
       shell_.terminal().note(
           tr("Downloading revision {}. Files: {}; bytes: {}", statement.n, update.written.size(), room));
     for (const folders::Entry& file : update.written) {

@@ -142,7 +142,7 @@ std::string withdrawal_review(const PublicationsById& all, const PublicationsByI
 // Asks only at a terminal. With --json, stderr is otherwise reserved for errors.
 bool is_agreed(Shell& shell, const std::string& review, const std::string& question) {
   if (shell.terminal().is_interactive()) return shell.terminal().ask_person(review, question);
-  if (!shell.json()) shell.terminal().note(review);
+  shell.terminal().note(review);
   return true;
 }
 

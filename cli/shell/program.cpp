@@ -41,7 +41,8 @@ Result<TerminalStyle> style_of(const Arguments& globals, const Streams& streams,
   style.colour_out = when == "always" || (when == "auto" && streams.out_is_terminal && !plain);
   style.colour_err = when == "always" || (when == "auto" && streams.err_is_terminal && !plain);
   style.ascii = globals.has("ascii") || !is_utf8_locale(environment);
-  style.quiet = globals.has("quiet");
+  // A program that asks for JSON reads standard error too, and expects only errors there.
+  style.quiet = globals.has("quiet") || (globals.has("json") && !streams.err_is_terminal);
   style.yes = globals.has("yes");
   return style;
 }
@@ -136,7 +137,7 @@ int run_program(const std::vector<std::string>& words, const Streams& streams,
   auto finished = terminal.finish();
   if (!done) return report(redacted(done.error()), command, shell.json(), shell.language(), terminal);
   if (!finished) return report(finished.error(), command, shell.json(), shell.language(), terminal);
-  if (!json && !output.empty() && exists(output)) terminal.note(tr("Saved {}", output));
+  if (!output.empty() && exists(output)) terminal.note(tr("Saved {}", output));
   return *done;
 }
 

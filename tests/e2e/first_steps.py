@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Situations that a production member meets, but a cluster from `circula up` normally hides."""
+import json
 import os
 import socket
 import ssl
@@ -36,6 +37,9 @@ class FirstSteps(ImportChain):
         for name in "cdo-2", "cdo-3":
             self.assertIn(f"{name} is revoked, expired or not yet valid", shown)
         self.assertEqual(self.asset_titles("merchant"), ["Ports"])
+        asset = "submit", "asset", "--title", "Piers", "--content", self.table([["piers"]])
+        answer, notes = self.start("merchant", *asset, "--yes", "--json").communicate()
+        self.assertEqual((json.loads(answer)["status"], notes), ("final", ""))
 
     def test_repeated_registration_warns(self):
         asset = "submit", "asset", "--title", "Trams", "--content", self.table([["trams"]])
