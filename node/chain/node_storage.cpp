@@ -8,6 +8,7 @@
 #include "ledger/storage/directory.h"
 #include "ledger/storage/disk_reserve.h"
 #include "ledger/storage/durable_file.h"
+#include "node/chain/chain_scrub.h"
 #include "node/runtime/event_log.h"
 #include "node/runtime/fault_log.h"
 
@@ -237,6 +238,32 @@ Result<void> check_can_begin_anew(const ChainStore& store) {
                            *kept + 1));
 }
 
+// 0 if it is missing or damaged, since it is replaced anyway.
+std::uint64_t height_of_earlier_index(const StorageOptions& options) {
+  const std::string path = options.directory + "/index";
+  if (!ledger::has_other_format(options.disk, path)) return 0;
+  const auto index =
+      ledger::open_store_of_format_1(store_options(options.disk, path, ledger::Instance::kIndex));
+  if (!index) return 0;
+  const auto height = ledger::LogIndex(**index).height();
+  return height ? height->value_or(0) : 0;
+}
+
+// Before anything is deleted, so that a node whose chain is damaged can still run the previous version.
+Result<void> check_can_replay(const StorageOptions& options, const ChainStore& store,
+                              const ChainStore::Recovered& recovered) {
+  if (!recovered.log)
+    return error(Code::E_FORMAT_VERSION,
+                 "this node is backfilling its history; run the previous version until it logs "
+                 "history_complete, and then upgrade it");
+  CIRCULA_TRY(check_chain_is_whole(recovered, height_of_earlier_index(options)));
+  for (std::uint64_t height = 1; height <= recovered.tip.height; ++height) {
+    CIRCULA_TRY(const auto block, store.stored(height));
+    if (!block) return missing_block(height);
+  }
+  return {};
+}
+
 // Leaves the directory as after the loss of state/ and index/. They go last, each in one rename, so the next start
 // continues after a crash.
 Result<void> drop_other_formats(const StorageOptions& options, ChainStore& store) {
@@ -246,10 +273,7 @@ Result<void> drop_other_formats(const StorageOptions& options, ChainStore& store
   const std::string quarantine = options.directory + "/quarantine-state";
   if (is_other("/state") || is_other("/index")) {
     CIRCULA_TRY(const auto recovered, store.recover());
-    if (!recovered.log)
-      return error(Code::E_FORMAT_VERSION,
-                   "this node is backfilling its history; run the previous version until it logs "
-                   "history_complete, and then upgrade it");
+    CIRCULA_TRY(check_can_replay(options, store, recovered));
     log_event(LogLevel::kInfo, "state_migrated", {{"blocks", recovered.tip.height}});
     CIRCULA_TRY(store.forget_base());
     CIRCULA_TRY(remove_store(options.disk, options.directory + "/ahead"));

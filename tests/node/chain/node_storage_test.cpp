@@ -6,6 +6,7 @@
 #include <climits>
 
 #include "crypto/encoding.h"
+#include "node/chain/chain_rows.h"
 #include "tests/ledger/faulty_disk.h"
 #include "tests/ledger/test_chain.h"
 
@@ -203,6 +204,16 @@ TEST_F(NodeStorageTest, keeps_stores_of_an_earlier_format_while_it_lacks_the_blo
   const auto before = told();
   EXPECT_EQ(try_to_start({{}, disk_, {}}).error().code, ledger::Code::E_FORMAT_VERSION);
   EXPECT_TRUE(told() == before);
+  EXPECT_TRUE(fs::exists(scratch_ / "state/0000000001-0000000009.run"));
+}
+
+TEST_F(NodeStorageTest, keeps_stores_of_an_earlier_format_if_an_old_block_is_lost) {
+  store_final_blocks(1'010);  // every start reads the newest 1,000
+  ledger::WriteBatch lost;
+  lost.remove(height_key(3));
+  ASSERT_TRUE(start().storage.chain->write(lost));
+  give_stores_the_earlier_format();
+  EXPECT_EQ(try_to_start({{}, disk_, {}}).error().detail.text(), "block 3 is missing from chain/");
   EXPECT_TRUE(fs::exists(scratch_ / "state/0000000001-0000000009.run"));
 }
 
