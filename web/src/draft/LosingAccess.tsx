@@ -15,8 +15,10 @@ import { words } from "./words.ts";
 /** The titles of each organisation whose licence is in force, or has yet to start. */
 async function loadLicensees(order: OrderTarget, signal: AbortSignal) {
   const { named, derived } = await titlesUnder(order, signal);
-  const licences = await loadEach([...named, ...derived], (id) =>
-    relatedTo<AnyLicence>(titleSubject(id), ["licence", "grant"], signal),
+  const licences = await loadEach(
+    [...named, ...derived],
+    (id) => relatedTo<AnyLicence>(titleSubject(id), ["licence", "grant"], signal),
+    Infinity,
   );
   const titles = new Map<string, Set<string>>();
   for (const { fields, standing } of licences.flat()) {

@@ -2,6 +2,7 @@ import type { LedgerRecord, Shape } from "circula";
 import { Answer } from "../components/Answer.tsx";
 import { Banner } from "../components/Banner.tsx";
 import { titlesUnder } from "../ledger/derived.ts";
+import { loadEach } from "../ledger/load_each.ts";
 import { TitleName } from "../ledger/NameLinks.tsx";
 import { titleSubject } from "../ledger/names.ts";
 import { subjectFields } from "../ledger/queries.ts";
@@ -13,7 +14,7 @@ import { words } from "./words.ts";
 async function loadStillFrozen(lifted: string, signal: AbortSignal): Promise<string[]> {
   const order = await subjectFields<Shape<"RegOrderState">>(`reg_order/${lifted}`, signal);
   const { derived } = await titlesUnder(order?.freeze ?? {}, signal);
-  const orders = await Promise.all(derived.map((id) => freezesOf(titleSubject(id))));
+  const orders = await loadEach(derived, (id) => freezesOf(titleSubject(id)), Infinity);
   return derived.filter((_, at) => orders[at]?.some((other) => other !== lifted));
 }
 

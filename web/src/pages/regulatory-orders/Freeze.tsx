@@ -8,7 +8,6 @@ import { PageHeader } from "../../components/PageHeader.tsx";
 import { RecordForm } from "../../forms/RecordForm.tsx";
 import { isRegulator } from "../../ledger/access.ts";
 import { allDerived } from "../../ledger/derived.ts";
-import { itemsMax } from "../../ledger/load_each.ts";
 import { TitleName } from "../../ledger/NameLinks.tsx";
 import { titleSubject } from "../../ledger/names.ts";
 import { readSubject } from "../../ledger/queries.ts";
@@ -48,7 +47,7 @@ function FreezeForm({ id, by, kind }: Props & { kind: "freeze" | "recall" }) {
   ).value;
   const [isNarrowed, setNarrowed] = useState(false);
   const data = isNarrowed ? undefined : shared?.data;
-  const counted = derived ? say.derived(derived > itemsMax ? `${itemsMax}+` : String(derived)) : "";
+  const counted = derived ? say.derived(String(derived)) : "";
   const hints = {
     [`${kind}.with_products`]: derived === 0 ? say.noDerived : counted + say.stayOnSale,
     [`${kind}.document`]: say.required,
