@@ -3,6 +3,7 @@
 #include <bit>
 
 #include "crypto/encoding.h"
+#include "crypto/whole_tree.h"
 
 namespace circula::crypto {
 namespace {
@@ -151,13 +152,7 @@ Digest tree_head(std::span<const Digest> leaves) {
 }
 
 Inclusion inclusion_in(std::vector<Digest> leaves, std::size_t index, NodeHash node) {
-  HashPath path;
-  for (std::size_t width = leaves.size(); width > 1; width = (width + 1) / 2, index /= 2) {
-    if ((index ^ 1) < width) path.push_back(leaves[index ^ 1]);
-    for (std::size_t left = 0; left < width; left += 2)
-      leaves[left / 2] = left + 1 < width ? node(leaves[left], leaves[left + 1]) : leaves[left];
-  }
-  return {leaves.at(0), std::move(path)};
+  return WholeTree(std::move(leaves), node).inclusion(index);
 }
 
 Result<Digest> head_at(const HashSource& source, std::uint64_t size) { return node_head(source, 0, size); }

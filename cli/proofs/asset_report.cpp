@@ -45,6 +45,17 @@ Error missing_asset_proof(const SubjectKey& key) {
                UserMessage("the asset report lacks a proof of {}; ask for the original file", key));
 }
 
+std::optional<ShortId> candidate_id(const SubjectKey& key) {
+  const auto id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1));
+  return id ? std::optional(*id) : std::nullopt;
+}
+
+bool is_title_key(const SubjectKey& key) { return key.starts_with("asset/") || key.starts_with("product/"); }
+
+SubjectKey valuation_key(const ShortId& title, const std::string& holder) {
+  return ledger::attested_key(proto::ATTESTATION_KIND_VALUATION, ledger::client_scope(title, holder));
+}
+
 class AssetReportBuilder {
  public:
   AssetReportBuilder(AssetReport& report, const ProveSubject& prove)
@@ -61,7 +72,7 @@ class AssetReportBuilder {
       }
     }
     for (const SubjectKey& key : candidates) {
-      if (!key.starts_with("asset/") && !key.starts_with("product/")) continue;
+      if (!is_title_key(key)) continue;
       CIRCULA_TRY(add_title(key));
     }
     std::ranges::sort(report_.titles, {}, &ReportedTitle::certificate);
@@ -80,11 +91,6 @@ class AssetReportBuilder {
     std::int64_t total = 0, attributed = 0;
   };
   using Effects = std::span<const ledger::HistoryRow>;
-
-  static std::optional<ShortId> id_of(const SubjectKey& key) {
-    const auto id = crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1));
-    return id ? std::optional(*id) : std::nullopt;
-  }
 
   Result<Effects> effects(const SubjectKey& key, const ledger::BundleQuestion& question) {
     CIRCULA_TRY(const auto* verdict, prove_(key, question));
@@ -120,7 +126,7 @@ class AssetReportBuilder {
   }
 
   Result<void> add_licence(const SubjectKey& key) {
-    const auto id = id_of(key);
+    const auto id = candidate_id(key);
     CIRCULA_TRY(const auto rows, effects(key, ledger::AskPeriod{0, end_ms_}));
     if (!id || rows.empty()) return {};
     const proto::LicenceState licence = last_effect_as<proto::LicenceGranted>(rows.first(1)).licence();
@@ -149,9 +155,7 @@ class AssetReportBuilder {
 
   // A year-end valuation is usually issued in the next year, so its base date decides.
   Result<void> add_valuation(const ShortId& id, AssetLines& lines) {
-    const SubjectKey key =
-        ledger::attested_key(proto::ATTESTATION_KIND_VALUATION, ledger::client_scope(id, report_.holder));
-    CIRCULA_TRY(const auto rows, effects(key, ledger::AskHistory{}));
+    CIRCULA_TRY(const auto rows, effects(valuation_key(id, report_.holder), ledger::AskHistory{}));
     for (std::size_t count = rows.size(); count > 0; --count) {
       const auto state = last_effect_as<proto::AttestationState>(rows.first(count));
       if (state.from_s() > report_.moment() || state.to_s() <= report_.moment()) continue;
@@ -211,7 +215,7 @@ class AssetReportBuilder {
   }
 
   Result<void> add_title(const SubjectKey& key) {
-    const auto id = id_of(key);
+    const auto id = candidate_id(key);
     // An id under the wrong kind has no effects, and must not list its title twice.
     CIRCULA_TRY(const auto registration, effects(key, ledger::AskBefore{end_ms_}));
     if (!id || registration.empty()) return {};
@@ -260,6 +264,19 @@ Result<AssetReport> compute_asset_report(const std::string& holder, const ledger
   AssetReport report{holder, year};
   CIRCULA_TRY(AssetReportBuilder(report, prove).build(candidates));
   return report;
+}
+
+std::set<SubjectKey> asset_report_subjects(const std::string& holder,
+                                           const std::set<SubjectKey>& candidates) {
+  std::set<SubjectKey> keys;
+  for (const SubjectKey& key : candidates) {
+    if (key.starts_with("licence/")) keys.insert(key);
+    const auto id = candidate_id(key);
+    if (!id || !is_title_key(key)) continue;
+    keys.insert({key, valuation_key(*id, holder), ledger::pledged_key(*id), ledger::title_key(*id)});
+    for (const char right : {'H', 'U', 'O'}) keys.insert(ledger::right_key(*id, right));
+  }
+  return keys;
 }
 
 Result<AssetReport> asset_report_from(std::span<const ledger::BundleVerdict* const> bundles) {

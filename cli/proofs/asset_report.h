@@ -49,7 +49,7 @@ struct AssetReport {
   }
 };
 
-// Returns a good verdict that answers the question and outlives the computation.
+// Returns a good verdict that answers the question. It is valid until the next call.
 using ProveSubject = std::function<Result<const ledger::BundleVerdict*>(const ledger::SubjectKey&,
                                                                         const ledger::BundleQuestion&)>;
 
@@ -57,6 +57,10 @@ using ProveSubject = std::function<Result<const ledger::BundleVerdict*>(const le
 [[nodiscard]] Result<AssetReport> compute_asset_report(const std::string& holder, const ledger::Period& year,
                                                        const std::set<ledger::SubjectKey>& candidates,
                                                        const ProveSubject& prove);
+
+// Most of the subjects that it may request for these candidates, except income.
+[[nodiscard]] std::set<ledger::SubjectKey> asset_report_subjects(
+    const std::string& holder, const std::set<ledger::SubjectKey>& candidates);
 
 // Recomputes a report from the bundles that it requested, of which the first identifies the holder and the year.
 // E_PROOF if one is missing. REQUIRES good verdicts.

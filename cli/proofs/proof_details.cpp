@@ -126,7 +126,7 @@ class DetailsFetcher {
   void fetch_times(const ledger::Bundle& bundle) {
     // One moment of a longer history could itself be too long for a bundle.
     if (!status_ || !policy_ || bundle.leaves.size() > ledger::kBundleLeavesMax) return;
-    EntriesQuestion question{{}, ledger::EntryDetail::kTimes};
+    EntriesQuestion question{{}, ledger::EntryDetail::kBlocks};
     for (const ledger::HistoryRow& leaf : bundle.leaves) question.indexes.insert(leaf.log_index);
     std::set<std::uint64_t> moments_ms;
     status_ = each_proven_entries(client_, question, *policy_, [&](const auto& proofs, const auto&) {

@@ -171,7 +171,7 @@ json::object story_json(const TitleStory& story, const Aliases& aliases) {
   for (const StoryRight& right : story.rights) rights.push_back(right_json(story, right, aliases));
   if (story.right != 0) {
     const json::object only =
-        right_json(story, story.rights.empty() ? StoryRight{story.right, {}} : story.rights.front(), aliases);
+        rights.empty() ? right_json(story, {story.right, {}}, aliases) : object_in(rights.front());
     answer.insert(only.begin(), only.end());
   }
   for (const auto& [id, applicant] : story.others) others.emplace_back(id);
@@ -208,7 +208,7 @@ std::string as_of_text(const Cutoff& cutoff) {
                                                   : cutoff_text(*cutoff.before_ms)));
 }
 
-ProvenContent proven_content(const TitleStory& story, const Aliases& aliases) {
+ProvenContent proven_content(const TitleStory& story, const Aliases& aliases, bool as_json) {
   const NameOf name_of = [&](const std::string& id) {
     const auto name = story.names.find(id);
     if (const auto changes = story.name_changes.find(id);
@@ -218,10 +218,11 @@ ProvenContent proven_content(const TitleStory& story, const Aliases& aliases) {
   };
   const std::string about =
       story.right == 0 ? name_of(story.id) : as_sentence(right_text(story.right, name_of(story.id)));
-  json::object answer = story_json(story, aliases);
-  const std::string pledges = add_pledges(story.pledges, name_of, answer);
-  return with_rows(
-      {std::move(answer), about + as_of_text(story.cutoff) + "\n" + story_text(story, name_of, pledges), {}});
+  ProvenContent content;
+  if (as_json) content.json = story_json(story, aliases);
+  const std::string pledges = add_pledges(story.pledges, name_of, content.json);
+  if (!as_json) content.text = about + as_of_text(story.cutoff) + "\n" + story_text(story, name_of, pledges);
+  return content;
 }
 
 }  // namespace circula::cli

@@ -15,7 +15,8 @@ namespace circula::cli {
 // The suffix of a heading. Empty unless a date was requested.
 [[nodiscard]] std::string as_of_text(const Cutoff& cutoff);
 
-// The JSON has the field "unverified", which lists the events whose records the node did not disclose.
-[[nodiscard]] ProvenContent proven_content(const TitleStory& story, const Aliases& aliases);
+// Either the JSON or the text, since a long history takes seconds for each. The JSON has the field "unverified", which
+// lists the events whose records the node did not disclose.
+[[nodiscard]] ProvenContent proven_content(const TitleStory& story, const Aliases& aliases, bool as_json);
 
 }  // namespace circula::cli

@@ -89,7 +89,7 @@ struct HistoryReader {
 
   Result<HistoryAnswer> right(NodeHistories& source) const {
     CIRCULA_TRY(const auto story, story_from_node(source, subject));
-    ProvenContent content = proven_content(story, aliases);
+    ProvenContent content = proven_content(story, aliases, shell.json());
     content.json["subject"] = path;
     content.json["as_of"] = arguments.text("as-of");
     return HistoryAnswer{"title", std::move(content.json), std::move(content.text)};
@@ -101,7 +101,7 @@ struct HistoryReader {
     HistoryAnswer answer{"history", {}, {}};
     if (tells_story()) {
       CIRCULA_TRY(const auto story, story_from_node(source, subject));
-      ProvenContent content = proven_content(story, aliases);
+      ProvenContent content = proven_content(story, aliases, shell.json());
       answer = {"history", std::move(content.json), content.text + "\n"};
       CIRCULA_TRY(add_reported_restriction(names, path, answer));
     }

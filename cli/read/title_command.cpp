@@ -56,7 +56,7 @@ Result<int> title(Shell& shell, const Arguments& arguments) {
   if (wants_document(shell, arguments)) return history_document(shell, client, names, path, arguments);
   return answer_from_histories(shell, client, arguments, [&](NodeHistories& source) -> Result<HistoryAnswer> {
     CIRCULA_TRY(const auto story, story_from_node(source, title_subject(id)));
-    ProvenContent content = proven_content(story, aliases);
+    ProvenContent content = proven_content(story, aliases, shell.json());
     HistoryAnswer answer{"title", std::move(content.json), std::move(content.text)};
     CIRCULA_TRY(add_reported_restriction(names, path, answer));
     CIRCULA_TRY(arguments.has("as-of") ? Result<void>() : add_reports(shell, names, path, story, answer));

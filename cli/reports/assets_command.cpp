@@ -29,9 +29,10 @@ Result<int> report_assets(Shell& shell, const Arguments& arguments) {
   Names names(client, home, NamesFrom::kLedgerToo);
   CIRCULA_TRY(const auto holder,
               names.organisation(arguments.has("org") ? arguments.text("org") : home.settings.oid));
-  ReportProofs proofs(client, policy);
+  ReportProofs proofs(client, policy, format == "html");
   const auto build = [&]() -> Result<AssetReport> {
     CIRCULA_TRY(const auto candidates, fetch_asset_candidates(client, holder, year));
+    proofs.expect(asset_report_subjects(holder, candidates));
     return compute_asset_report(holder, year, candidates, std::ref(proofs));
   };
   CIRCULA_TRY(const auto report, proofs.compute(build));

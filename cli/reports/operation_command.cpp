@@ -16,7 +16,7 @@ Result<int> report_operation(Shell& shell, const Arguments& arguments) {
   Names names(client, home, NamesFrom::kLedgerToo);
   CIRCULA_TRY(const auto typed, names.object(arguments.text("OPERATION"), "operation"));
   CIRCULA_TRY(const auto id, ledger::parse_object_id(ledger::ObjectKind::kOperation, typed));
-  ReportProofs proofs(client, policy);
+  ReportProofs proofs(client, policy, format == "html");
   CIRCULA_TRY(const auto report,
               proofs.compute([&] { return compute_operation_report(id, year, std::ref(proofs)); }));
   if (year.to <= report.operation.from_s())

@@ -2,12 +2,21 @@
 
 #include "cli/statements/proven_rows.h"
 #include "cli/statements/statement_period.h"
-#include "client/proofs/current_checkpoint.h"
 #include "client/text/document_text.h"
 #include "client/text/language.h"
 #include "crypto/try.h"
+#include "ledger/proof/bundle_batch.h"
 
 namespace circula::cli {
+namespace {
+
+Error report_too_large() {
+  return error(Code::E_LIMIT,
+               UserMessage("the report exceeds a document's limit of {} proofs or {} MiB; use --format csv",
+                           kAssetReportProofsMax, kDocumentBytesMax >> 20U));
+}
+
+}  // namespace
 
 Result<std::string> report_format(Shell& shell, const Arguments& arguments) {
   if (shell.json() && arguments.has("format"))
@@ -36,16 +45,46 @@ Result<ledger::Period> reporting_year(NodeClient& client, const Arguments& argum
 
 Result<const ledger::BundleVerdict*> ReportProofs::operator()(const ledger::SubjectKey& key,
                                                               const ledger::BundleQuestion& question) {
-  progress_.tell([this] { return tr("Verifying: {} proofs so far", verdicts_.size()); });
-  CIRCULA_TRY(auto fetched, current_bundle(client_, key, question, policy_));
+  progress_.tell([this] { return tr("Verifying: {} proofs so far", count_); });
+  ++count_;
+  if (texts_.size() == kAssetReportProofsMax) return report_too_large();
+  CIRCULA_TRY(auto fetched, fetch(key, question));
+  if (!is_for_document_ && verdicts_.size() > 1) verdicts_.pop_back();
   const auto& verdict = verdicts_.emplace_back(std::move(fetched.verdict));
   CIRCULA_TRY(verdict.result());
-  texts_.push_back(std::move(fetched.text));
+  if (is_for_document_) texts_.push_back(std::move(fetched.text));
   CIRCULA_TRY(has_changed_, differs_from_first_block(verdict));
   if (has_changed_)
     return error(Code::E_UNAVAILABLE,
                  UserMessage("{} keeps changing during the report; retry later", ledger::shown_key(key)));
   return &verdict;
+}
+
+Result<FetchedBundle> ReportProofs::fetch(const ledger::SubjectKey& key,
+                                          const ledger::BundleQuestion& question) {
+  if (expected_.contains(key)) {
+    CIRCULA_TRY(fetch_ahead(key, question));
+  }
+  auto known = ahead_[ledger::kind_of(key)].extract(key);
+  if (known && known.mapped().verdict.bundle->question == question) return std::move(known.mapped());
+  return current_bundle(client_, key, question, policy_);
+}
+
+Result<void> ReportProofs::fetch_ahead(const ledger::SubjectKey& first,
+                                       const ledger::BundleQuestion& question) {
+  const ledger::SubjectKind kind = ledger::kind_of(first);
+  std::vector<ledger::SubjectKey> keys;
+  for (auto next = expected_.find(first);
+       next != expected_.end() && ledger::kind_of(*next) == kind && keys.size() < ledger::kBatchBundlesMax;
+       ++next)
+    keys.push_back(*next);
+  CIRCULA_TRY(auto bundles, current_bundles(client_, keys, question, policy_));
+  // After a failure they are requested singly, instead of failing a batch each.
+  if (!bundles.empty()) keys.resize(bundles.size());
+  for (const ledger::SubjectKey& key : keys) expected_.erase(key);
+  ahead_[kind].clear();
+  for (std::size_t at = 0; at < bundles.size(); ++at) ahead_[kind].emplace(keys[at], std::move(bundles[at]));
+  return {};
 }
 
 Result<bool> ReportProofs::differs_from_first_block(const ledger::BundleVerdict& verdict) {
@@ -66,10 +105,7 @@ Result<int> ReportProofs::print_document(Shell& shell, const Arguments& argument
   VerifiedParts verified;
   for (ledger::BundleVerdict& verdict : verdicts_) verified.proofs.emplace_back(std::move(verdict));
   CIRCULA_TRY(const auto page, document_page(parts, verified));
-  if (parts.proofs.size() > kAssetReportProofsMax || page.size() > kDocumentBytesMax)
-    return error(Code::E_LIMIT,
-                 UserMessage("the report exceeds a document's limit of {} proofs or {} MiB; use --format csv",
-                             kAssetReportProofsMax, kDocumentBytesMax >> 20U));
+  if (page.size() > kDocumentBytesMax) return report_too_large();
   shell.terminal().print(page);
   if (arguments.has("output"))
     shell.terminal().note(tr("{}: printable document with embedded proof. Verify it with: {}",

@@ -113,7 +113,7 @@ Result<ProvenRows> proven_rows(NodeClient& client, const ledger::SubjectKey& sub
   const ledger::BundleFacts& facts = proven.proof->facts;
   if (facts.before)
     proven.rows.push_back({facts.before->seq, facts.before->log_index, 0, facts.before->effect});
-  EntriesQuestion question{{}, ledger::EntryDetail::kTimes};
+  EntriesQuestion question{{}, ledger::EntryDetail::kBlocks};
   for (const ledger::HistoryRow& leaf : leaves) question.indexes.insert(leaf.log_index);
   auto leaf = leaves.begin();
   const auto add_rows = [&](const ledger::EntryProofs& proofs, const std::string&) -> Result<void> {

@@ -25,7 +25,7 @@ std::string restored_page(std::string_view page) {
 }
 
 Result<void> add_document_content(Shell& shell, const DocumentParts& parts, const VerifiedParts& verified,
-                                  FileFinding& finding) {
+                                  bool as_csv, FileFinding& finding) {
   const Language language = shell.json() ? Language::kEnglish : shell.language();
   if (parts.version == kOperationReportVersion) {
     CIRCULA_TRY(const auto report, operation_report_in(verified));
@@ -36,7 +36,8 @@ Result<void> add_document_content(Shell& shell, const DocumentParts& parts, cons
   }
   if (parts.version == kTitleExtractVersion) {
     CIRCULA_TRY(const auto story, title_story_in(verified));
-    finding.content = proven_content(story, {});
+    finding.content = proven_content(story, {}, shell.json());
+    if (as_csv) finding.content.csv = with_rows(proven_content(story, {}, true)).csv;
     boost::json::object& proven = finding.content.json;
     proven["subject"] = std::get<ledger::BundleVerdict>(verified.proofs.front()).bundle->subject;
     // As for a bundle of the first right.
@@ -103,7 +104,7 @@ Result<int> verify_document(Shell& shell, const Arguments& arguments, const std:
     return conclude(shell, verdict, std::move(finding));
   }
   verdict.add("document", "the page says what its proof shows, to the last character");
-  CIRCULA_TRY(add_document_content(shell, *parts, verified, finding));
+  CIRCULA_TRY(add_document_content(shell, *parts, verified, wants_csv(shell, arguments), finding));
   if (!verified.proofs.empty())
     std::visit([&finding](const auto& first) { set_heading(first, finding); }, verified.proofs.front());
   if (verified.checkpoint) {

@@ -124,7 +124,7 @@ Result<node::HttpReply> read_with_retries(const std::function<Result<node::HttpR
 // A request for a proof also asks for the outside witnesses that the trust policy requires.
 std::string with_required_witnesses(ClientContext& context, const std::string& target) {
   const std::string path = target.substr(0, target.find('?'));
-  const bool is_proof = path.starts_with("/v1/proofs/") || path == "/v1/changes" || path == "/v1/receipts" ||
+  const bool is_proof = path.starts_with("/v1/proofs") || path == "/v1/changes" || path == "/v1/receipts" ||
                         (path.starts_with("/v1/records/") && path.ends_with("/receipt"));
   if (!is_proof) return target;
   const auto policy = context.trust_policy();

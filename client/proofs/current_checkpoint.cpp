@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/files/local_file.h"
+#include "client/nodes/responses.h"
 #include "client/proofs/current_voters.h"
 #include "client/proofs/log_consistency.h"
 #include "client/proofs/policy_file.h"
@@ -11,6 +12,8 @@
 #include "ledger/format/canonical.h"
 #include "ledger/format/subject_key.h"
 #include "ledger/members/outage.h"
+#include "ledger/proof/bundle_batch.h"
+#include "ledger/proof/proof_json.h"
 #include "ledger/values/calendar.h"
 #include "node/runtime/clock.h"
 
@@ -197,6 +200,40 @@ Result<FetchedBundle> current_bundle(NodeClient& client, const ledger::SubjectKe
   if (policy) return current_bundle(client, subject, question, *policy);
   CIRCULA_TRY(auto text, client.get_text("/v1/proofs/" + subject + proof_query(question)));
   return FetchedBundle{std::move(text), {}};
+}
+
+Result<std::vector<FetchedBundle>> current_bundles(NodeClient& client,
+                                                   std::span<const ledger::SubjectKey> subjects,
+                                                   const ledger::BundleQuestion& question,
+                                                   const crypto::Policy& policy) {
+  constexpr std::size_t kTargetBytesMax = 6'000;
+  const std::string query = proof_query(question);
+  std::string target = "/v1/proofs" + query + (query.empty() ? "?" : "&") + "subjects=";
+  std::size_t count = 0;
+  for (; count < std::min(subjects.size(), ledger::kBatchBundlesMax) && target.size() < kTargetBytesMax;
+       ++count)
+    target += (count == 0 ? "" : ",") + subjects[count];
+  CIRCULA_TRY(const auto memory, ChainMemory::of(client.context()));
+  CIRCULA_TRY(const auto floor, memory.newest());
+  std::vector<FetchedBundle> bundles;
+  const auto response = api::as<api::Bundles>(client.get(target));
+  if (!response) return bundles;
+  for (const boost::json::object& item : response->bundles()) {
+    if (bundles.size() == count) break;
+    std::string text = ledger::proof_text(item);
+    auto verdict =
+        verify_current(client, ledger::verify_answer, text, policy, subjects[bundles.size()], question);
+    if (!verdict.good()) break;
+    const ledger::Bundle* before = bundles.empty() ? nullptr : &*bundles.back().verdict.bundle;
+    if (before == nullptr || before->checkpoint != verdict.bundle->checkpoint ||
+        before->block.index() != verdict.bundle->block.index()) {
+      const auto checked = CheckpointCheck(client, memory, policy, verdict).run(floor);
+      if (!checked && checked.error().field == kHistoryField) return checked.error();
+      if (!checked) break;
+    }
+    bundles.push_back({std::move(text), std::move(verdict)});
+  }
+  return bundles;
 }
 
 Result<ProvenAnswer> current_checkpoint(NodeClient& client) {

@@ -33,6 +33,13 @@ struct FetchedBundle {
                                                    const ledger::BundleQuestion& question,
                                                    const std::optional<crypto::Policy>& policy);
 
+// Valid and current bundles for the first few subjects, in one request. There may be none: current_bundle() then finds
+// the reason, or a node that can answer. An error means that the node's log is not the one that this home has seen.
+[[nodiscard]] Result<std::vector<FetchedBundle>> current_bundles(NodeClient& client,
+                                                                 std::span<const ledger::SubjectKey> subjects,
+                                                                 const ledger::BundleQuestion& question,
+                                                                 const crypto::Policy& policy);
+
 // A proof that only establishes the current checkpoint.
 [[nodiscard]] Result<ProvenAnswer> current_checkpoint(NodeClient& client);
 

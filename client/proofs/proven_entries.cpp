@@ -18,6 +18,16 @@ Result<ledger::EntryProofs> checked_entries(NodeClient& client, std::string_view
   return std::move(*verdict.proofs);
 }
 
+// Gives each of the next `count` indexes the height and time of its block. False if a block is missing.
+bool date_by_blocks(std::set<std::uint64_t>::const_iterator index, std::size_t count,
+                    ledger::EntryProofs& proofs) {
+  for (const auto& [height, block] : proofs.blocks) {
+    for (; count > 0 && *index >= block.first && *index - block.first < block.entries; ++index, --count)
+      proofs.entries[*index] = {.height = height, .time_ms = block.time_ms};
+  }
+  return count == 0;
+}
+
 }  // namespace
 
 Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& question,
@@ -46,6 +56,7 @@ Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& ques
     if (!response) return response.error();
     std::string& text = response->text;
     CIRCULA_TRY(auto proofs, std::move(response->verdict));
+    if (question.detail == ledger::EntryDetail::kBlocks && !date_by_blocks(next, count, proofs)) return other;
     if (proofs.detail != question.detail || (needs_block && !proofs.blocks.contains(height)) ||
         (count > 0 && proofs.entries.empty()))
       return other;

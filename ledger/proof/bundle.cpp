@@ -1,11 +1,13 @@
 #include "ledger/proof/bundle.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/subject_key.h"
+#include "ledger/proof/bundle_batch.h"
 #include "ledger/proof/bundle_file.h"
 #include "ledger/proof/bundle_outline.h"
 #include "ledger/proof/bundle_range.h"
@@ -15,11 +17,20 @@
 namespace circula::ledger {
 namespace {
 
+// What bundles under one checkpoint have in common.
+struct SharedProofs {
+  std::optional<std::string> checkpoint;
+  std::uint64_t tree_size = 0;
+  std::map<std::uint64_t, BlockProof> blocks;           // by height
+  std::map<std::uint64_t, std::uint64_t> sizes_before;  // of the log, by time
+};
+
 // Makes one bundle.
 class BundleMaker {
  public:
-  BundleMaker(const ProofSource& source, const BundleQuestion& question, bool is_outline)
-      : source_(source), hashes_(source.index.log_hashes()), is_outline_(is_outline) {
+  BundleMaker(const ProofSource& source, const BundleQuestion& question, SharedProofs& shared,
+              bool is_outline)
+      : source_(source), shared_(shared), hashes_(source.index.log_hashes()), is_outline_(is_outline) {
     bundle_.question = question;
   }
 
@@ -35,12 +46,14 @@ class BundleMaker {
   Result<void> state() {
     const StateAnswer& state = source_.state;
     if (!is_subject_key(state.key)) return error(Code::E_NOT_FOUND, "invalid subject key", "subject");
-    auto note = strip_note(source_.policy, source_.final_note);
-    if (!note) return note.error();
-    auto accepted = source_.policy.accept(*note);
-    if (!accepted) return error(Code::E_TRUST, accepted.error().detail);
-    tree_size_ = accepted->checkpoint.size;
-    bundle_.checkpoint = std::move(*note);
+    if (!shared_.checkpoint) {
+      CIRCULA_TRY(auto note, strip_note(source_.policy, source_.final_note));
+      const auto accepted = source_.policy.accept(note);
+      if (!accepted) return error(Code::E_TRUST, accepted.error().detail);
+      shared_.tree_size = accepted->checkpoint.size;
+      shared_.checkpoint = std::move(note);
+    }
+    bundle_.checkpoint = *shared_.checkpoint;
     bundle_.subject = state.key;
     bundle_.value = state.value;
     bundle_.state_proof = state.proof;
@@ -51,10 +64,11 @@ class BundleMaker {
   }
 
   Result<BlockProof> prove_block(std::uint64_t height) {
+    if (const auto known = shared_.blocks.find(height); known != shared_.blocks.end()) return known->second;
     auto row = source_.index.block(height);
     if (!row) return row.error();
     if (!*row) return error(Code::E_NOT_FOUND, UserMessage("this node has not executed block {}", height));
-    if ((*row)->size_after() > tree_size_) {
+    if ((*row)->size_after() > shared_.tree_size) {
       return error(Code::E_FINALITY_STALLED, UserMessage("block {} is not final yet", height));
     }
     const std::uint64_t at = (*row)->size_after() - 1;
@@ -66,9 +80,9 @@ class BundleMaker {
     if (found == nullptr) {
       return error(Code::E_STORAGE_CORRUPT, UserMessage("index/: entry {} is not a block entry", at));
     }
-    auto path = crypto::prove_inclusion(*hashes_, at, tree_size_);
+    auto path = crypto::prove_inclusion(*hashes_, at, shared_.tree_size);
     if (!path) return error(Code::E_STORAGE_CORRUPT, path.error().detail);
-    return BlockProof{*found, std::move(*path)};
+    return shared_.blocks[height] = BlockProof{*found, std::move(*path)};
   }
 
   Result<void> history() {
@@ -136,10 +150,13 @@ class BundleMaker {
   // How many leaves were posted before the time.
   Result<std::uint64_t> leaves_before(std::uint64_t time_ms, std::uint64_t count) {
     if (time_ms == 0) return std::uint64_t{0};
-    auto block = source_.index.last_block_at(time_ms - 1);
-    if (!block) return block.error();
-    if (!*block) return std::uint64_t{0};
-    return source_.index.history_size_at(bundle_.subject, count, (*block)->size_after());
+    if (!shared_.sizes_before.contains(time_ms)) {
+      CIRCULA_TRY(const auto block, source_.index.last_block_at(time_ms - 1));
+      shared_.sizes_before[time_ms] = block ? block->size_after() : 0;
+    }
+    const std::uint64_t size = shared_.sizes_before[time_ms];
+    if (size == 0) return std::uint64_t{0};
+    return source_.index.history_size_at(bundle_.subject, count, size);
   }
 
   Result<std::uint64_t> leaves_up_to(std::uint64_t height, std::uint64_t count) {
@@ -169,9 +186,9 @@ class BundleMaker {
   }
 
   const ProofSource& source_;
+  SharedProofs& shared_;
   std::unique_ptr<crypto::HashSource> hashes_;
   bool is_outline_;
-  std::uint64_t tree_size_ = 0;
   Bundle bundle_;
 };
 
@@ -241,11 +258,24 @@ std::string Bundle::does_not_show() const {
 }
 
 Result<std::string> make_bundle(const ProofSource& source, const BundleQuestion& question) {
-  return BundleMaker(source, question, false).make();
+  SharedProofs shared;
+  return BundleMaker(source, question, shared, false).make();
+}
+
+Result<std::vector<std::string>> make_bundles(std::span<const ProofSource> sources,
+                                              const BundleQuestion& question, std::size_t bytes_max) {
+  SharedProofs shared;
+  std::vector<std::string> bundles;
+  for (std::size_t bytes = 0; bundles.size() < sources.size() && bytes < bytes_max;) {
+    CIRCULA_TRY(auto text, BundleMaker(sources[bundles.size()], question, shared, false).make());
+    bytes += bundles.emplace_back(std::move(text)).size();
+  }
+  return bundles;
 }
 
 Result<std::string> make_bundle_outline(const ProofSource& source, const BundleQuestion& question) {
-  return BundleMaker(source, question, true).make();
+  SharedProofs shared;
+  return BundleMaker(source, question, shared, true).make();
 }
 
 }  // namespace circula::ledger

@@ -1,7 +1,9 @@
 #include "ledger/proof/entry_proofs.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
+#include <utility>
 
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
@@ -109,7 +111,7 @@ Result<ProvenEntry> read_entry(ProofFields& fields, ByteView bytes, EntryDetail 
     proven.record_id = record->record_id;
     proven.envelope_id = record->envelope_id;
   }
-  if (detail == EntryDetail::kTimes) return proven;
+  if (detail <= EntryDetail::kTimes) return proven;
   const Digest& root = record != nullptr ? record->effects_root
                        : due != nullptr  ? due->effects_root
                                          : std::get<GenesisEntry>(*entry).effects_root;
@@ -157,7 +159,8 @@ Result<EntryProofs> read_members(ProofFields fields) {
 }  // namespace
 
 std::string_view to_string(EntryDetail detail) {
-  return detail == EntryDetail::kTimes ? "times" : detail == EntryDetail::kEffects ? "effects" : "records";
+  constexpr std::array kNames{"blocks", "times", "effects", "records"};
+  return kNames.at(std::to_underlying(detail));
 }
 
 Digest salted_effect_leaf(const EffectSalt& salt, std::string_view subject, crypto::ByteView effect) {

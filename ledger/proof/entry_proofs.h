@@ -19,8 +19,8 @@ inline constexpr std::string_view kEntryProofsFormat = "circula-entries-1";
 // The indexes of one request must fit into its 8 KiB of headers.
 inline constexpr std::size_t kEntryProofsMax = 400;
 
-// Each level includes the ones before it.
-enum class EntryDetail : std::uint8_t { kTimes, kEffects, kRecords };
+// Each level includes the ones before it. Blocks alone prove when an index was posted, but nothing about its entry.
+enum class EntryDetail : std::uint8_t { kBlocks, kTimes, kEffects, kRecords };
 [[nodiscard]] std::string_view to_string(EntryDetail detail);
 
 using EffectSalt = crypto::FixedBytes<16, struct EffectSaltTag>;
@@ -29,10 +29,10 @@ using EffectSalt = crypto::FixedBytes<16, struct EffectSaltTag>;
 struct ProvenEntry {
   std::uint64_t height = 0;
   std::uint64_t time_ms = 0;
-  std::optional<Digest> record_id;  // unset for genesis and for deadline processing
+  std::optional<Digest> record_id = {};  // unset for genesis and for deadline processing
   Digest envelope_id{};
-  std::vector<Receipt::Effect> effects;
-  std::optional<proto::Record> record;  // if disclosed; its signatures have been verified
+  std::vector<Receipt::Effect> effects = {};
+  std::optional<proto::Record> record = {};  // if disclosed; its signatures have been verified
 };
 
 struct EntryProofs {

@@ -198,7 +198,7 @@ Result<std::string> make_receipt(const LogIndex& index, std::uint64_t log_index,
     receipt.effects.push_back({effect.subject(), Bytes(bytes.begin(), bytes.end()), std::nullopt});
   }
 
-  add_signatures(receipt, chain_id, body, found->position);
+  EnvelopeSignatures(chain_id, body).add_to(receipt, found->position);
   return write_receipt(receipt);
 }
 

@@ -32,19 +32,32 @@ Result<Bytes> sm2_signing_bytes(const Receipt& receipt, const RecordEntry& entry
   return envelope_signing_bytes(receipt.chain_id, receipt.envelope_records, receipt.sm3.root, Scheme::kSm2);
 }
 
+crypto::WholeTree tree_of_records(const Envelope& body, Scheme scheme) {
+  const bool is_sm2 = scheme == Scheme::kSm2;
+  std::vector<Digest> leaves;
+  for (const SignedRecord& record : body.records())
+    leaves.push_back(is_sm2 ? crypto::sm3_leaf_hash(record.bytes) : record.id);
+  return {std::move(leaves), is_sm2 ? crypto::sm3_node_hash : crypto::node_hash};
+}
+
 }  // namespace
 
-void add_signatures(Receipt& receipt, const Digest& chain_id, const Envelope& body, std::uint16_t position) {
-  crypto::Inclusion place = body.inclusion(position, Scheme::kEd25519);
+EnvelopeSignatures::EnvelopeSignatures(const Digest& chain_id, const Envelope& body)
+    : chain_id_(chain_id), body_(body), tree_(tree_of_records(body, Scheme::kEd25519)) {
+  if (body.sm2_signatures() > 0) sm3_tree_ = tree_of_records(body, Scheme::kSm2);
+}
+
+void EnvelopeSignatures::add_to(Receipt& receipt, std::uint16_t position) const {
+  crypto::Inclusion place = tree_.inclusion(position);
   receipt.envelope_path = std::move(place.path);
   receipt.envelope_root = place.root;
-  receipt.envelope_records = static_cast<std::uint32_t>(body.records().size());
-  receipt.chain_id = chain_id;
-  const std::set<std::string> keys = signer_keys(body.records()[position].fields);
-  for (const crypto::VerifyJob& job : body.signature_jobs()) {
+  receipt.envelope_records = static_cast<std::uint32_t>(body_.records().size());
+  receipt.chain_id = chain_id_;
+  const std::set<std::string> keys = signer_keys(body_.records()[position].fields);
+  for (const crypto::VerifyJob& job : body_.signature_jobs()) {
     if (keys.contains(std::string(job.key.text()))) receipt.signatures.push_back({job.key, job.signature});
   }
-  if (receipt.has_sm2_signature()) receipt.sm3 = body.inclusion(position, Scheme::kSm2);
+  if (sm3_tree_ && receipt.has_sm2_signature()) receipt.sm3 = sm3_tree_->inclusion(position);
 }
 
 json::object signatures_json(const Receipt& receipt) {

@@ -14,6 +14,7 @@
 #include "node/api/deal_readers.h"
 #include "node/api/follow_up_view.h"
 #include "node/api/followed_names.h"
+#include "node/api/held_licences.h"
 #include "node/api/operator_token.h"
 #include "node/api/reminder_view.h"
 #include "node/api/subscription_view.h"
@@ -190,6 +191,7 @@ std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, const
   all.push_back(follow_up_view(backend));
   all.push_back(reminder_view(backend));
   all.push_back(subscription_view(backend));
+  all.push_back(held_licences_view());
   return all;
 }
 
@@ -259,16 +261,40 @@ void wait_for_history(const ContextPtr& context, Routes& routes) {
 
 ledger::Result<RouteTable> Api::routes() const {
   Routes all;
-  for (auto* group :
-       {&submission_routes,     &record_routes,        &subject_routes,      &related_routes,
-        &market_routes,         &search_routes,        &proof_routes,        &log_routes,
-        &event_routes,          &status_routes,        &nodes_routes,        &rules_routes,
-        &session_routes,        &restriction_routes,   &export_total_routes, &report_routes,
-        &asset_report_routes,   &coverage_routes,      &task_routes,         &duty_routes,
-        &import_routes,         &dcat_routes,          &unused_routes,       &browse_routes,
-        &sharing_report_routes, &change_routes,        &entitlement_routes,  &reader_routes,
-        &receipt_routes,        &history_entry_routes, &timeline_routes,     &purchase_report_routes,
-        &unsettled_routes}) {
+  for (auto* group : {&submission_routes,
+                      &record_routes,
+                      &subject_routes,
+                      &related_routes,
+                      &market_routes,
+                      &search_routes,
+                      &proof_routes,
+                      &log_routes,
+                      &event_routes,
+                      &status_routes,
+                      &nodes_routes,
+                      &rules_routes,
+                      &session_routes,
+                      &restriction_routes,
+                      &export_total_routes,
+                      &report_routes,
+                      &asset_report_routes,
+                      &held_licence_routes,
+                      &coverage_routes,
+                      &task_routes,
+                      &duty_routes,
+                      &import_routes,
+                      &dcat_routes,
+                      &unused_routes,
+                      &browse_routes,
+                      &sharing_report_routes,
+                      &change_routes,
+                      &entitlement_routes,
+                      &reader_routes,
+                      &receipt_routes,
+                      &history_entry_routes,
+                      &timeline_routes,
+                      &purchase_report_routes,
+                      &unsettled_routes}) {
     Routes routes = group(context_);
     const bool is_of_node = group == &status_routes || group == &nodes_routes || group == &rules_routes ||
                             group == &session_routes;

@@ -20,7 +20,7 @@ using ledger::SubjectKey;
 using ledger::SubjectKind;
 using HoldingKeys = std::vector<SubjectKey>;
 
-constexpr std::size_t kHoldingKeysMax = 100'000;
+constexpr std::size_t kHoldingKeysMax = 1'000'000;
 
 // The holder's licences, its rights, and the rights that it has disposed of since `first_entry`.
 Result<HoldingKeys> holding_keys(views::Follower& followed, const std::string& holder,

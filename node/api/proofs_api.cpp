@@ -1,6 +1,12 @@
 // Receipts, bundles and the trust policy: files that are checked offline, verbatim (docs/reference/api.md).
-#include "crypto/encoding.h"
+#include <fmt/format.h>
 
+#include <mutex>
+#include <ranges>
+
+#include "crypto/encoding.h"
+#include "crypto/try.h"
+#include "ledger/proof/bundle_batch.h"
 #include "ledger/proof/bundle_outline.h"
 #include "ledger/proof/receipt.h"
 #include "ledger/proof/trust_policy.h"
@@ -127,15 +133,80 @@ ledger::Result<ledger::BundleQuestion> question_of(const Request& request) {
   return ledger::BundleQuestion(ledger::AskState{});
 }
 
-Answer bundle_of(const Context& context, const ProvenState& state, const ledger::BundleQuestion& question,
-                 bool is_outline, const std::string& note, const crypto::Policy& policy) {
+enum class BundleForm : std::uint8_t { kWhole, kOutline, kBatch };
+using ProvenStates = std::shared_ptr<const std::vector<ProvenState>>;
+
+Answer bundles_of(const Context& context, const std::vector<ProvenState>& states,
+                  const ledger::BundleQuestion& question, BundleForm form, const std::string& note,
+                  const crypto::Policy& policy) {
+  constexpr std::size_t kBatchBytesMax = std::size_t{4} << 20;
   const auto* past = std::get_if<ledger::AskHeight>(&question);
-  if (past != nullptr && past->height > state.answer.height)
+  if (past != nullptr && past->height > states.front().answer.height)
     return error(Code::E_UNAVAILABLE, UserMessage("block {} is not final on this node yet", past->height));
-  const auto make = is_outline ? &ledger::make_bundle_outline : &ledger::make_bundle;
-  auto text = make({state.answer, context.backend.index(), note, policy}, question);
+  std::vector<ledger::ProofSource> sources;
+  for (const ProvenState& state : states)
+    sources.push_back({state.answer, context.backend.index(), note, policy});
+  if (form == BundleForm::kBatch) {
+    const auto texts = ledger::make_bundles(sources, question, kBatchBytesMax);
+    if (!texts) return until_new_voters_sign(texts.error());
+    return Response::json(200, fmt::format(R"({{"bundles":[{}]}})", fmt::join(*texts, ",")));
+  }
+  const auto make = form == BundleForm::kOutline ? &ledger::make_bundle_outline : &ledger::make_bundle;
+  auto text = make(sources.front(), question);
   if (!text) return until_new_voters_sign(text.error());
   return Response::json(200, std::move(*text));
+}
+
+// Calls `done` once, with the states in the order of the keys.
+void prove_states(Backend& backend, const std::vector<ledger::SubjectKey>& keys,
+                  std::chrono::milliseconds timeout, std::function<void(ledger::Result<ProvenStates>)> done) {
+  struct Pending {
+    std::mutex mutex;
+    std::vector<ProvenState> states;
+    std::size_t missing = 0;
+    std::optional<ledger::Error> failure;
+    std::function<void(ledger::Result<ProvenStates>)> done;
+  };
+  const auto pending = std::make_shared<Pending>();
+  pending->states.resize(pending->missing = keys.size());
+  pending->done = std::move(done);
+  for (std::size_t at = 0; at < keys.size(); ++at) {
+    backend.proven(keys[at], timeout, [pending, at](ledger::Result<ProvenState> state) {
+      std::unique_lock lock(pending->mutex);
+      if (state)
+        pending->states[at] = std::move(*state);
+      else
+        pending->failure = state.error();
+      if (--pending->missing > 0) return;
+      lock.unlock();
+      if (pending->failure) return pending->done(*pending->failure);
+      pending->done(std::make_shared<const std::vector<ProvenState>>(std::move(pending->states)));
+    });
+  }
+}
+
+// An empty `kind` stands for a batch, whose keys are in the query.
+ledger::Result<std::vector<ledger::SubjectKey>> keys_to_prove(const Backend& backend, std::string_view kind,
+                                                              const Request& request) {
+  if (!kind.empty()) {
+    CIRCULA_TRY(auto key, readable_key(backend, kind, request));
+    return std::vector{std::move(key)};
+  }
+  const std::string list(request.query_value("subjects").value_or(""));
+  ledger::Error malformed = error(
+      Code::E_REQUEST, UserMessage("specify 1 to {} subject keys", ledger::kBatchBundlesMax), "subjects");
+  if (list.empty() || std::cmp_greater_equal(std::ranges::count(list, ','), ledger::kBatchBundlesMax))
+    return malformed;
+  const Caller caller = Caller::of(backend, request.caller);
+  std::vector<ledger::SubjectKey> keys;
+  for (const auto item : std::views::split(list, ',')) {
+    const std::string_view typed(item);
+    const std::size_t slash = typed.find('/');
+    if (slash == std::string_view::npos || !ledger::find_kind(typed.substr(0, slash + 1))) return malformed;
+    CIRCULA_TRY(auto key, readable_key(backend, typed.substr(0, slash), typed.substr(slash + 1), caller));
+    keys.push_back(std::move(key));
+  }
+  return keys;
 }
 
 void bundle(const ContextPtr& context, std::string_view kind, const Request& request,
@@ -148,30 +219,47 @@ void bundle(const ContextPtr& context, std::string_view kind, const Request& req
   if (!question) return refuse(question.error());
   auto outline = flag_parameter(request, "outline");
   if (!outline) return refuse(outline.error());
-  const bool is_outline = *outline;
+  const BundleForm form = kind.empty() ? BundleForm::kBatch
+                          : *outline   ? BundleForm::kOutline
+                                       : BundleForm::kWhole;
   auto timeout = timeout_parameter(request, "timeout_ms", kTimeoutDefaultMs);
   if (!timeout) return refuse(timeout.error());
   const auto witnesses = requested_witnesses(*context, request);
   if (!witnesses) return refuse(witnesses.error());
-  auto key = readable_key(backend, kind, request);
-  if (!key) return refuse(key.error());
-  const ReadQueue queue =
-      std::holds_alternative<ledger::AskState>(*question) ? ReadQueue::kLookup : ReadQueue::kScan;
+  const auto keys = keys_to_prove(backend, kind, request);
+  if (!keys) return refuse(keys.error());
+  const ReadQueue queue = form != BundleForm::kBatch && std::holds_alternative<ledger::AskState>(*question)
+                              ? ReadQueue::kLookup
+                              : ReadQueue::kScan;
   const auto until = std::chrono::steady_clock::now() + *timeout;
-  backend.proven(*key, *timeout, [=](const ledger::Result<ProvenState>& state) {
-    if (!state) return refuse(state.error());
-    const auto build = [context, state, question, is_outline](const std::string& note,
-                                                              const crypto::Policy& policy) {
-      return bundle_of(*context, *state, *question, is_outline, note, policy);
+  prove_states(backend, *keys, *timeout, [=](const ledger::Result<ProvenStates>& states) {
+    if (!states) return refuse(states.error());
+    const auto build = [context, states, question, form](const std::string& note,
+                                                         const crypto::Policy& policy) {
+      return bundles_of(*context, **states, *question, form, note, policy);
     };
+    // The last state is the newest, so its checkpoint covers them all.
+    const FinalCheckpoint& checkpoint = (*states)->back().checkpoint;
     if (const auto& quorum = *witnesses)
-      return respond_when_witnessed(
-          context, {state->checkpoint.size, *quorum, time_left(until), queue, build}, request, respond);
-    context->read_queues.post(queue, request, respond, [=, note = state->checkpoint.note] {
+      return respond_when_witnessed(context, {checkpoint.size, *quorum, time_left(until), queue, build},
+                                    request, respond);
+    context->read_queues.post(queue, request, respond, [=, note = checkpoint.note] {
       Answer built = build(note, context->policy());
       built ? respond(std::move(*built)) : refuse(built.error());
     });
   });
+}
+
+std::vector<QueryParameter> bundle_parameters(const QueryParameter& own) {
+  return with_witness_parameters(
+      {{"history", "1: with every leaf of its history", "YesOrNo"},
+       {"history_to", "every leaf up to and including this block", "Decimal"},
+       {"from", "begin of a period of posting time, with to"},
+       {"to", "end of the period, not in it"},
+       {"before", "what stood before a time"},
+       {"height", "what stood at a block, with it", "Decimal"},
+       own,
+       {"timeout_ms", "how long to wait for a checkpoint, default 10000", "Patience"}});
 }
 
 }  // namespace
@@ -211,6 +299,16 @@ Routes proof_routes(const ContextPtr& context) {
        {},
        {},
        {Code::E_UNAVAILABLE}});
+  routes.push_back(
+      {Method::get,
+       "/v1/proofs",
+       Visibility::public_,
+       {"getProofs", "Bundles that answer one question about several subjects", "Bundles"},
+       queued(context, ReadQueue::kScan,
+              [context](const Request& r, const Respond& respond) { bundle(context, {}, r, respond); }),
+       bundle_parameters({"subjects", "up to 100 comma-separated subject keys", "", true}),
+       {},
+       {Code::E_NOT_FOUND, Code::E_FINALITY_STALLED, Code::E_LIMIT, Code::E_WITHHELD, Code::E_NOT_PARTY}});
   for (const ledger::SubjectKindRow& kind : ledger::subject_kinds()) {
     const std::string name(kind.prefix);
     const Visibility visibility = visibility_of(kind.kind);
@@ -226,15 +324,7 @@ Routes proof_routes(const ContextPtr& context) {
                 [context, name](const Request& r, const Respond& respond) {
                   bundle(context, name, r, respond);
                 }),
-         with_witness_parameters(
-             {{"history", "1: with every leaf of its history", "YesOrNo"},
-              {"history_to", "every leaf up to and including this block", "Decimal"},
-              {"from", "begin of a period of posting time, with to"},
-              {"to", "end of the period, not in it"},
-              {"before", "what stood before a time"},
-              {"height", "what stood at a block, with it", "Decimal"},
-              {"outline", "1: omit the inner leaves, which /v1/lines returns", "YesOrNo"},
-              {"timeout_ms", "how long to wait for a checkpoint, default 10000", "Patience"}}),
+         bundle_parameters({"outline", "1: omit the inner leaves, which /v1/lines returns", "YesOrNo"}),
          {},
          errors});
   }

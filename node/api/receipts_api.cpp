@@ -46,11 +46,12 @@ ledger::Result<ReceiptsQuery> parse_receipts_query(const Request& request) {
   if ((query.indexes.empty() && query.heights.empty()) || query.indexes.size() > ledger::kEntryProofsMax)
     return error(Code::E_REQUEST, UserMessage("specify 1 to {} entries", ledger::kEntryProofsMax), "entries");
   const std::string with(request.query_value("with").value_or("records"));
-  for (const EntryDetail detail : {EntryDetail::kTimes, EntryDetail::kEffects, EntryDetail::kRecords}) {
+  for (const EntryDetail detail :
+       {EntryDetail::kBlocks, EntryDetail::kTimes, EntryDetail::kEffects, EntryDetail::kRecords}) {
     query.detail = detail;
     if (with == ledger::to_string(detail)) return query;
   }
-  return error(Code::E_REQUEST, "with must be times, effects or records", "with");
+  return error(Code::E_REQUEST, "with must be blocks, times, effects or records", "with");
 }
 
 // Renders entries for one caller. Pass them in log order, so that each envelope is decoded once.
@@ -76,6 +77,7 @@ class EntryDisclosure {
       return entry;
     }
     CIRCULA_TRY(const auto found, find_record(backend_, index, body_));
+    if (body_ != found.body) signatures_.reset();
     body_ = found.body;
     const crypto::ByteView record = found.record().bytes;
     const bool is_readable = may_read_record(backend_, caller_, found);
@@ -84,7 +86,8 @@ class EntryDisclosure {
     entry["record"] = "";
     if (!is_readable || is_withheld(record)) return entry;
     ledger::Receipt receipt;
-    ledger::add_signatures(receipt, backend_.genesis().chain_id(), *body_, found.entry.position);
+    if (!signatures_) signatures_.emplace(backend_.genesis().chain_id(), *body_);
+    signatures_->add_to(receipt, found.entry.position);
     entry["record"] = ledger::json_base64(record);
     entry["envelope"] = ledger::signatures_json(receipt);
     bytes_ += record.size();
@@ -123,6 +126,7 @@ class EntryDisclosure {
   EntryDetail detail_;
   EffectProofs seeds_;
   ledger::EnvelopePtr body_;
+  std::optional<ledger::EnvelopeSignatures> signatures_;  // of body_
   std::size_t bytes_ = 0;
 };
 
@@ -143,16 +147,23 @@ Answer prove_entries(const Context& context, const Request& request, ReceiptsQue
   EntryDisclosure disclosure(context, request, query.detail);
   std::vector<std::uint64_t> leaves;
   json::array entries, blocks;
+  std::uint64_t covered = 0;  // the entries below it are in the blocks found so far
   for (const std::uint64_t index : query.indexes) {
     if (disclosure.is_full()) break;
+    if (index < covered) continue;
     CIRCULA_TRY(const auto row, final_entry(log, index, size));
     if (row.entry().starts_with(static_cast<char>(ledger::BlockEntry::kTag)))
       return error(Code::E_REQUEST, UserMessage("entry {} closes a block; request it with height", index),
                    "entries");
+    query.heights.insert(row.height());
+    if (query.detail == EntryDetail::kBlocks) {
+      CIRCULA_TRY(const auto block, log.block(row.height()));
+      covered = block ? block->size_after() - 1 : 0;
+      continue;
+    }
     CIRCULA_TRY(auto entry, disclosure.of(index, row));
     entries.push_back(std::move(entry));
     leaves.push_back(index);
-    query.heights.insert(row.height());
   }
   for (const std::uint64_t height : query.heights) {
     CIRCULA_TRY(const auto block, log.block(height));
@@ -203,7 +214,7 @@ Routes receipt_routes(const ContextPtr& context) {
                Reads::kFinal),
            with_witness_parameters(
                {{"entries", "up to 400 comma-separated log indexes"},
-                {"with", "times, effects or records (default); each includes the ones before it"},
+                {"with", "blocks, times, effects or records (default); each includes the ones before it"},
                 {"height", "a further block to prove", "Decimal"}}),
            {},
            {Code::E_FINALITY_STALLED, Code::E_WITHHELD}}};

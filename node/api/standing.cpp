@@ -31,22 +31,15 @@ class StandingReader {
   StandingReader(const Backend& backend, const SubjectKey& key, boost::json::object& view)
       : backend_(backend), key_(key), view_(view) {}
 
-  // Nothing if the stored status is the standing.
   [[nodiscard]] std::string_view of(const ledger::proto::LicenceState& licence) const {
-    if (licence.status() == ledger::proto::LICENCE_STATUS_TERMINATED) return {};
-    const ledger::proto::LicenceTerms& terms = licence.terms();
-    if (licence.status() == ledger::proto::LICENCE_STATUS_ENDED || has_passed(terms.to_s())) return "expired";
-    return licence.status() == ledger::proto::LICENCE_STATUS_CONDITIONAL || terms.from_s() > now_s_
-               ? "upcoming"
-               : "active";
+    return licence_standing(licence, now_s_);
   }
 
   [[nodiscard]] std::string_view of(const ledger::proto::GrantState& grant) const {
-    ledger::proto::LicenceState licence;
-    *licence.mutable_terms() = grant.terms();
-    return grant.ended_at_s() != 0 ? "terminated" : of(licence);
+    return of(as_licence(grant));
   }
 
+  // Nothing if the stored status is the standing.
   [[nodiscard]] std::string_view of(const ledger::proto::OrderState& order) const {
     if (order.status() > ledger::proto::ORDER_STATUS_ACCEPTED) return {};
     if (has_passed(order.open_until_s())) return "expired";
@@ -200,6 +193,24 @@ void put_standing_of(boost::json::object& view, const Backend& backend, const Su
 }
 
 }  // namespace
+
+std::string_view licence_standing(const ledger::proto::LicenceState& licence, Seconds now_s) {
+  const ledger::proto::LicenceTerms& terms = licence.terms();
+  if (licence.status() == ledger::proto::LICENCE_STATUS_TERMINATED) return "terminated";
+  if (licence.status() == ledger::proto::LICENCE_STATUS_ENDED || (terms.to_s() != 0 && terms.to_s() <= now_s))
+    return "expired";
+  return licence.status() == ledger::proto::LICENCE_STATUS_CONDITIONAL || terms.from_s() > now_s ? "upcoming"
+                                                                                                 : "active";
+}
+
+ledger::proto::LicenceState as_licence(const ledger::proto::GrantState& grant) {
+  ledger::proto::LicenceState licence;
+  licence.set_product(grant.subject());
+  licence.set_licensee(grant.licensee());
+  *licence.mutable_terms() = grant.terms();
+  if (grant.ended_at_s() != 0) licence.set_status(ledger::proto::LICENCE_STATUS_TERMINATED);
+  return licence;
+}
 
 void put_standing(boost::json::object& view, const Backend& backend, const SubjectKey& key,
                   const ledger::Subject& subject) {

@@ -76,6 +76,11 @@ ledger::MonthlyContracts monthly_contracts(const ledger::WriteBehind& rows) {
   };
 }
 
+Result<std::vector<ShortId>> monthly_contracts_of(const ledger::WriteBehind& rows, const std::string& buyer) {
+  return contracts_in(rows, ledger::KeyRange::prefix(subscription_row(0, buyer, {})),
+                      ledger::Direction::kForward, SIZE_MAX);
+}
+
 ledger::MonthlyContracts monthly_contracts(views::Follower& followed) {
   return [&followed](const std::string& buyer, const std::string& listing) -> Result<std::vector<ShortId>> {
     CIRCULA_TRY(const auto rows, followed.read());

@@ -20,6 +20,10 @@ namespace circula::node::api {
 [[nodiscard]] ledger::MonthlyContracts monthly_contracts(const ledger::WriteBehind& rows);
 [[nodiscard]] ledger::MonthlyContracts monthly_contracts(views::Follower& followed);
 
+// All of a buyer, for any listing.
+[[nodiscard]] ledger::Result<std::vector<ledger::ShortId>> monthly_contracts_of(
+    const ledger::WriteBehind& rows, const std::string& buyer);
+
 // The first 200 contracts with which a buyer's subscriptions may end in this period.
 [[nodiscard]] ledger::Result<std::vector<ledger::ShortId>> contracts_ending(const ledger::WriteBehind& rows,
                                                                             const std::string& buyer,

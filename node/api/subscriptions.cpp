@@ -18,6 +18,8 @@ using ledger::Seconds;
 
 constexpr Seconds kRenewalLead = 14 * ledger::kSecondsPerDay;
 
+}  // namespace
+
 std::string_view subscription_status(const PaidSubscription& subscription, Seconds now_s) {
   if (subscription.has_paid_months() && now_s < subscription.paid_until_s())
     return subscription.is_cancelled() ? "cancelled" : "running";
@@ -27,8 +29,6 @@ std::string_view subscription_status(const PaidSubscription& subscription, Secon
   });
   return can_be_funded && !last.is_purchase() ? "unfunded" : "ended";
 }
-
-}  // namespace
 
 SubscriptionReader::SubscriptionReader(const Backend& backend, const Caller& caller,
                                        ledger::MonthlyContracts contracts)

@@ -9,6 +9,10 @@
 
 namespace circula::node::api {
 
+// "running", "cancelled", "unfunded" or "ended".
+[[nodiscard]] std::string_view subscription_status(const ledger::PaidSubscription& subscription,
+                                                   ledger::Seconds now_s);
+
 // For one request, whose caller is told of a subscription only if it can read all of its contracts.
 class SubscriptionReader {
  public:

@@ -30,11 +30,11 @@ Schema entry_proofs_schema() {
   const Schema entry =
       object({has("index", decimal()), has("entry", base64()), may_have("effects", list_of(effect)),
               may_have("record", base64()), may_have("envelope", envelope_schema())});
-  return object(
-      "Log entries under one checkpoint",
-      {has("format", word_of({"circula-entries-1"})), has("with", word_of({"times", "effects", "records"})),
-       has("entries", list_of(entry)), has("blocks", list_of(object({has("entry", base64())}))),
-       has("path", hash_path()), has("checkpoint", text())});
+  return object("Log entries under one checkpoint",
+                {has("format", word_of({"circula-entries-1"})),
+                 has("with", word_of({"blocks", "times", "effects", "records"})),
+                 has("entries", list_of(entry)), has("blocks", list_of(object({has("entry", base64())}))),
+                 has("path", hash_path()), has("checkpoint", text())});
 }
 
 Schema bundle_schema() {
@@ -60,6 +60,8 @@ Schemas file_schemas() {
       {"Receipt", receipt_schema()},
       {"EntryProofs", entry_proofs_schema()},
       {"Bundle", bundle_schema()},
+      {"Bundles",
+       object("Bundles in the order of their subjects", {has("bundles", list_of(named("Bundle")))})},
       {"Voters", object("Who votes, proven from genesis",
                         {has("format", word_of({"circula-voters-1"})), has("voters", base64())})},
       {"Evidence", object("What a member did against the rules",

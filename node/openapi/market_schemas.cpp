@@ -118,6 +118,8 @@ Schemas market_schemas() {
           {"TaxReport", tax_report_schema()},
           {"AssetCandidates", object("The keys of the subjects that an asset report must examine",
                                      {has("holder", text()), has("candidates", list_of(text()))})},
+          {"HeldLicences", object("The active licences of an organisation, and the titles that they cover",
+                                  {has("active", number()), has("titles", list_of(text()))})},
           {"PurchaseReport", purchase_report_schema()},
           {"OpenSale", open_sale_schema()},
           {"UnsettledAgreement",

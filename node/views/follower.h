@@ -9,6 +9,7 @@
 //   'e' || ...  subjects that end or have stalled (node/api/reminder_view.h)
 //   'f' || ...  tasks that follow from past changes (node/api/follow_up_view.h)
 //   'h' || ...  former holdings (disposals_view.h)
+//   'l' || ...  the licences that each organisation holds (node/api/held_licences.h)
 //   'm' || ...  the market in monthly figures (market_rows.h)
 //   'n' || ...  names that people look for (node/api/followed_names.h)
 //   'o' || ...  organisations by their present and former names (organisation_names_view.h)

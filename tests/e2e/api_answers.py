@@ -141,9 +141,11 @@ def search(caller):
     for organisation in ids_of(caller, "org"):
         caller.call("getTaxReport", f"?exchange={organisation}&from=2020-01")
         caller.call("listAssetCandidates", f"?holder={organisation}&before=2027-01-01")
+        caller.call("getProofs", f"?subjects=org/{organisation},income/{organisation}/CNY&history=1")
         caller.call("listUnsettled", f"?payee={organisation}")
         for venue in ids_of(caller, "bank"):
             caller.call("getPurchaseReport", "?org={}&exchange={}&currency={}".format(organisation, *venue.split("/")))
+    caller.call("countLicences")
     for group in caller.call("listUnused", "?limit=10")["groups"]:
         caller.call("listUnusedItems", "?holder={holder}&kind={kind}&province={province}".format(**group))
     for kind in "listing", "catalogue":
@@ -170,7 +172,7 @@ def read_log(caller):
     caller.call("submitEnvelope", body=json.dumps({"envelope": envelope}), media_type="application/json")
     caller.call("getRecordStatus", id=last["envelope"])
     caller.call("getRecordStatus", id="0" * 64)
-    for parts in "times", "effects", "records":
+    for parts in "blocks", "times", "effects", "records":
         caller.call("getReceipts", f"?entries={last['index']}&with={parts}&height=1")
     for height in 0, 1, "latest", 99_999:
         caller.call("getBlock", height=height)

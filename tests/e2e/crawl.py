@@ -88,6 +88,7 @@ def targets(auditor, words=()):
             f"kind={kind}&all=1&{query}" for kind in ("listing", "catalogue") for query in ["q=", *searches]
         ],
         "/v1/receipts": [f"entries={index}" for index in in_path["index"]],
+        "/v1/proofs": [f"history=1&subjects={','.join(keys['org'][:100])}"],
         "/v1/changes": ["limit=10000&proof=1"],
         "/v1/events": ["limit=1000"],
         "/v1/catalogue": [f"publisher={oid}" for oid in oids],

@@ -5,6 +5,7 @@
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
+#include "ledger/proof/proof_json.h"
 #include "ledger/proof/trust_policy.h"
 #include "tests/cli/command_run.h"
 #include "tests/ledger/audit_sample.h"
@@ -182,6 +183,38 @@ TEST_F(AssetReports, verify_offline_unless_a_figure_or_a_proof_is_changed) {
     ledger::test::write_text(vector + ".policy.txt", ledger::policy_file(chain.genesis()));
   }
   EXPECT_EQ(verify(ledger::test::read_text(vector + ".en.v3.html"), vector + ".policy.txt").exit, 0);
+}
+
+TEST_F(AssetReports, count_the_active_licences_of_their_holder) {
+  const auto held = [this](const char* holder) {
+    backend.finalise();
+    const auto answer = get("/v1/reports/licences", holder).json();
+    return std::pair(answer.at("active").as_int64(), answer.at("titles").as_array().size());
+  };
+  chain.fund("buyer", 2'000'000);
+  (void)sell();
+  (void)contract();  // not delivered yet
+  (void)grant();
+  EXPECT_EQ(held("buyer"), std::pair(2L, 1UL));
+  EXPECT_EQ(held("merchant"), std::pair(1L, 1UL));
+  EXPECT_EQ(held("provider"), std::pair(0L, 0UL));
+  go_to("2040-01-01");
+  EXPECT_EQ(held("buyer"), std::pair(0L, 0UL));
+}
+
+TEST_F(AssetReports, have_their_proofs_from_batches_that_obey_the_rules_of_access) {
+  const std::string licence = ledger::licence_key(contract());
+  backend.finalise();
+  const std::string organisation = ledger::org_key(chain.oid("buyer"));
+  const std::string target = "/v1/proofs?history=1&subjects=" + organisation + "," + licence;
+  const auto bundles = get(target, "buyer").json().at("bundles").as_array();
+  ASSERT_EQ(bundles.size(), 2U);
+  EXPECT_EQ(ledger::proof_text(bundles[1]), get("/v1/proofs/" + licence + "?history=1", "buyer").body);
+  EXPECT_EQ(get(target, "merchant").code(), "E_NOT_PARTY");
+  std::string many = organisation;
+  for (int n = 0; n < 100; ++n) many += "," + organisation;
+  for (const std::string& list : {many, std::string("org"), std::string("none/1"), organisation + ","})
+    EXPECT_EQ(get("/v1/proofs?subjects=" + list, "buyer").code(), "E_REQUEST") << list;
 }
 
 TEST_F(AssetReports, refuse_future_years_unknown_formats_and_other_holders) {

@@ -51,6 +51,43 @@ TEST_F(LyingNode, cannot_mix_two_states_in_one_report) {
   EXPECT_EQ(ask(report).exit, 6);
 }
 
+TEST_F(LyingNode, cannot_change_a_report_through_its_batches_of_proofs) {
+  const crypto::SigningKey& key = chain.key("provider");
+  ASSERT_TRUE(cli::write_text(home_.path("keys/officer.pub"),
+                              crypto::to_hex(key.public_key().view()) + " officer\n"));
+  std::filesystem::remove(home_.path("keys/officer.pem"));
+  ASSERT_TRUE(crypto::write_key_file(home_.path("keys/officer.pem"), key, std::nullopt));
+  const auto sale =
+      chain.put_on_sale("provider", "Index", 500, ledger::testing::all_to(chain.oid("provider")));
+  const auto sell = [&](int times) {
+    chain.fund("buyer", 500 * times);
+    for (; times > 0; --times)
+      (void)chain.settle_whole("provider", "buyer", chain.signed_contract(sale, "provider", "buyer", {500}),
+                               1, 500);
+    backend.finalise();
+  };
+  std::atomic<int> requests = 0;
+  ask_instead_ = [&](Request& request) { requests += request.path.starts_with("/v1/proofs") ? 1 : 0; };
+  const auto report = [&] {
+    requests = 0;
+    const CommandRun ran = ask({"report", "assets", "--year", "this", "--org", chain.oid("provider")});
+    return ran.out + ran.err;
+  };
+  sell(1);
+  (void)report();
+  const int for_one = requests;
+  sell(30);
+  const std::string honest = report();
+  ASSERT_NE(honest.find("155.00"), std::string::npos) << honest;
+  EXPECT_LE(requests, for_one);
+
+  alter("/v1/proofs",
+        [](boost::json::object& answer) { std::ranges::reverse(answer["bundles"].as_array()); });
+  EXPECT_EQ(report(), honest);
+  alter("/v1/proofs", [](boost::json::object& answer) { answer["bundles"].as_array().pop_back(); });
+  EXPECT_EQ(report(), honest);
+}
+
 TEST_F(LyingNode, cannot_move_the_decimal_point_of_a_whole_amount) {
   const auto sale =
       chain.put_on_sale("provider", "Index", 500, ledger::testing::all_to(chain.oid("provider")));

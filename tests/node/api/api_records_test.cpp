@@ -298,6 +298,13 @@ TEST_F(ApiRecords, many_entries_are_proven_together_and_only_parties_receive_the
     first = first == '1' ? '2' : '1';
     EXPECT_FALSE(ledger::verify_entry_proofs(changed, policy).good()) << member;
   }
+  const auto dated = ledger::verify_entry_proofs(
+      get(target + "," + std::to_string(index - 1) + "&with=blocks", "").body, policy);
+  ASSERT_TRUE(dated.good());
+  EXPECT_TRUE(dated.proofs->entries.empty());
+  EXPECT_EQ(dated.proofs->blocks.size(), 2U);
+  EXPECT_EQ(dated.proofs->blocks.at(entry.height).time_ms, entry.time_ms);
+
   EXPECT_EQ(get("/v1/receipts?entries=999", "").code(), "E_FINALITY_STALLED");
   EXPECT_EQ(get("/v1/receipts?entries=" + std::to_string(index + 1), "").code(), "E_REQUEST");
   EXPECT_EQ(get("/v1/receipts", "").code(), "E_REQUEST");

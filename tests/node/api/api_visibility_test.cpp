@@ -153,6 +153,8 @@ class ApiVisibility : public testing::ApiServer {
         {"GET /v1/coverage/items", {"/v1/coverage/items?figure=members", kEverybody}},
         {"GET /v1/reports/assets",
          {"/v1/reports/assets?before=2024-01-01&holder=" + chain.oid("exchange"), kRegulator}},
+        {"GET /v1/reports/licences", {"/v1/reports/licences", kSession}},
+        {"GET /v1/proofs", {"/v1/proofs?subjects=org/" + member, kEverybody}},
         {"GET /v1/reports/purchases",
          {"/v1/reports/purchases?org=" + member + "&exchange=" + chain.oid("exchange"), kParty}},
         {"GET /v1/reports/unsettled", {"/v1/reports/unsettled?payee=" + member, kParty}},

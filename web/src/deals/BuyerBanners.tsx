@@ -8,12 +8,11 @@ import { titleSubject } from "../ledger/names.ts";
 import { restrictionOf } from "../ledger/restriction/load.ts";
 import { listed } from "../listed.ts";
 import { useLoaded } from "../loaded.ts";
-import { loadAllActiveLicences } from "./lists.ts";
+import { loadActiveLicences } from "./lists.ts";
 import { words } from "./purchase_words.ts";
 
-async function loadFrozen(oid: string, signal: AbortSignal): Promise<string[]> {
-  const active = await loadAllActiveLicences(oid, signal);
-  const titles = [...new Set(active.map(({ product }) => product))];
+async function loadFrozen(signal: AbortSignal): Promise<string[]> {
+  const { titles } = await loadActiveLicences(signal);
   const restrictions = await Promise.all(titles.map((id) => restrictionOf(titleSubject(id))));
   return titles.filter((_, at) => restrictions[at]?.freeze);
 }
@@ -22,7 +21,7 @@ async function loadFrozen(oid: string, signal: AbortSignal): Promise<string[]> {
 export default function BuyerBanners({ oid }: { oid: string }) {
   const say = words();
   const awaited = awaitedBy(oid);
-  const frozen = useLoaded((signal) => loadFrozen(oid, signal), [oid]).value ?? [];
+  const frozen = useLoaded((signal) => loadFrozen(signal), [oid]).value ?? [];
   return (
     <>
       {awaited && <AwaitedPurchase oid={oid} of={awaited} />}

@@ -127,18 +127,5 @@ export function licenceSides(subjects: readonly RelatedSubject<AnyLicence>[], oi
   };
 }
 
-const activeAmong = (subjects: readonly RelatedSubject<AnyLicence>[], oid: string) =>
-  licenceSides(subjects, oid).held.filter(({ status }) => status === "active");
-
-/** Those among the 100 licences that changed last. */
-export async function loadActiveLicences(oid: string, signal: AbortSignal) {
-  const { subjects, next } = await ask<{ subjects: RelatedSubject<AnyLicence>[]; next?: string }>(
-    relatedPath(`org/${oid}`, licenceKinds),
-    { signal },
-  );
-  return { active: activeAmong(subjects, oid), isWhole: !next };
-}
-
-export async function loadAllActiveLicences(oid: string, signal: AbortSignal) {
-  return activeAmong(await relatedTo<AnyLicence>(`org/${oid}`, licenceKinds, signal), oid);
-}
+export const loadActiveLicences = (signal: AbortSignal) =>
+  ask<Shape<"HeldLicences">>("/v1/reports/licences", { signal });

@@ -21,8 +21,7 @@ const recentRows = 3;
 export default membersOnly(function BuyerHome({ who }) {
   const toDo = useToDo(who);
   const loaded = useLoaded(
-    (signal) =>
-      Promise.all([loadRecentPurchases(who.oid, recentRows, signal), loadActiveLicences(who.oid, signal)]),
+    (signal) => Promise.all([loadRecentPurchases(who.oid, recentRows, signal), loadActiveLicences(signal)]),
     [who.oid],
   );
   // The parts appear together, so that none pushes another down under the reader's finger.
@@ -42,18 +41,14 @@ export default membersOnly(function BuyerHome({ who }) {
       />
       <FirstSteps who={who} />
       <Answer of={isSettled ? loaded : { ...loaded, value: undefined }} isPart>
-        {([{ inProgress }, { active, isWhole }]) => (
+        {([{ inProgress }, { active }]) => (
           <Figures>
             <Figure
               label={say.inProgress}
               value={count(inProgress.length)}
               href={to("orders", { tab: "purchases", only: "current" })}
             />
-            <Figure
-              label={say.activeLicences}
-              value={count(active.length) + (isWhole ? "" : "+")}
-              href={to("purchases")}
-            />
+            <Figure label={say.activeLicences} value={count(active)} href={to("purchases")} />
             <FundsFigures oid={who.oid} />
           </Figures>
         )}
