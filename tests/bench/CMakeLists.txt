@@ -40,6 +40,7 @@ if(grpc_FOUND AND GRPC_PLUGIN)
   add_library(circula_etcd_kv STATIC EXCLUDE_FROM_ALL ${kv}.pb.cc ${kv}.grpc.pb.cc)
   target_include_directories(circula_etcd_kv SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
   target_link_libraries(circula_etcd_kv PUBLIC PkgConfig::grpc protobuf::libprotobuf)
+  target_compile_options(circula_etcd_kv PUBLIC -Wno-cpp)  # Debian's Abseil includes <ciso646>
   add_dependencies(circula_generated circula_etcd_kv)
   add_executable(circula-etcd-load EXCLUDE_FROM_ALL etcd_load.cpp)
   target_link_libraries(circula-etcd-load PRIVATE circula_cli circula_etcd_kv)
