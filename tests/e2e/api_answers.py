@@ -141,7 +141,7 @@ def search(caller):
     for organisation in ids_of(caller, "org"):
         caller.call("getTaxReport", f"?exchange={organisation}&from=2020-01")
         caller.call("listAssetCandidates", f"?holder={organisation}&before=2027-01-01")
-        caller.call("getProofs", f"?subjects=org/{organisation},income/{organisation}/CNY&history=1")
+        caller.call("getProofs", f"?subjects=org/{organisation},income/{organisation}/CNY&history=1", client="party")
         caller.call("listUnsettled", f"?payee={organisation}")
         for venue in ids_of(caller, "bank"):
             caller.call("getPurchaseReport", "?org={}&exchange={}&currency={}".format(organisation, *venue.split("/")))

@@ -167,6 +167,10 @@ describe.skipIf(!program || !chromiumPath)("buy now (needs CIRCULA_BIN)", { time
     market.submit("buyer", `acceptance accept ${contract}`);
     await completeTask(seller, "settle");
     expect(fieldsOf(contract).status).toBe("settled");
+    await openPage(buyer, "#/orders");
+    await openPage(buyer, "#/");
+    const licences = buyer.locator(".key-figures .card", { hasText: "Active licences" });
+    expect(await licences.locator(".key-value").innerText()).toBe("1");
   });
 
   test("without a portal, a buyer that wants a refund is sent to the seller", async () => {
