@@ -116,7 +116,7 @@ class Daemon final : public Backend {
   [[nodiscard]] ledger::SubjectReader reader() const override { return ledger_->reader(); }
   [[nodiscard]] ledger::Result<ledger::Subjects> subjects(std::string_view prefix, std::string_view after,
                                                           std::size_t limit) const override;
-  void proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,
+  void proven(std::vector<ledger::SubjectKey> keys, const Payer& payer, std::chrono::milliseconds timeout,
               std::function<void(ledger::Result<ProvenState>)> done) override;
   void catch_up(std::chrono::milliseconds timeout, std::function<void(ledger::Result<void>)> done) override;
   void wait_for_entries(std::uint64_t size, std::chrono::milliseconds timeout,

@@ -243,19 +243,22 @@ ledger::Result<ledger::Subjects> Daemon::subjects(std::string_view prefix, std::
   return ledger_->subjects(prefix, after, limit);
 }
 
-void Daemon::proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,
+void Daemon::proven(std::vector<ledger::SubjectKey> keys, const Payer& payer,
+                    std::chrono::milliseconds timeout,
                     std::function<void(ledger::Result<ProvenState>)> done) {
   const std::uint64_t deadline_ms = mono_ms() + static_cast<std::uint64_t>(timeout.count());
-  execution_->post([this, key, deadline_ms, done = std::move(done)]() mutable {
-    auto answer = ledger_->prove(key);
-    if (!answer) {
-      done(answer.error());
-      return;
+  execution_->post([this, keys = std::move(keys), payer, deadline_ms, done = std::move(done)]() mutable {
+    const auto began = thread_cpu_time();
+    auto shared = std::make_shared<std::vector<ledger::StateAnswer>>();  // for the copied capture
+    for (const ledger::SubjectKey& key : keys) {
+      auto answer = ledger_->prove(key);
+      if (!answer) return done(answer.error());
+      shared->push_back(std::move(*answer));
     }
-    auto shared = std::make_shared<ledger::StateAnswer>(std::move(*answer));  // for the copied capture
+    budgets_.charge(payer, 0, thread_cpu_time() - began, mono_ms());
     replica_thread_->post([this, shared, deadline_ms, done = std::move(done)]() mutable {
       FinalReads::Reader reader;
-      reader.height = shared->height;
+      reader.height = shared->front().height;
       reader.deadline_ms = deadline_ms;
       reader.done = [shared, done = std::move(done)](const ledger::Result<FinalCheckpoint>& reached) {
         reached ? done(ProvenState{std::move(*shared), *reached}) : done(reached.error());

@@ -65,8 +65,10 @@ class Backend {
   [[nodiscard]] virtual ledger::Result<ledger::Subjects> subjects(std::string_view prefix,
                                                                   std::string_view after,
                                                                   std::size_t limit) const = 0;
-  // Waits until a final checkpoint covers the state that it answers from.
-  virtual void proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,
+  // Waits until a final checkpoint covers the state that it answers from. Proving delays execution, so its time
+  // is charged to `payer`. REQUIRES: there is a key.
+  virtual void proven(std::vector<ledger::SubjectKey> keys, const Payer& payer,
+                      std::chrono::milliseconds timeout,
                       std::function<void(ledger::Result<ProvenState>)> done) = 0;
   // Calls back when this node has executed whatever was acknowledged anywhere before the call. E_UNAVAILABLE
   // when no quorum can say what that is, or not in time.

@@ -1,7 +1,6 @@
 // Receipts, bundles and the trust policy: files that are checked offline, verbatim (docs/reference/api.md).
 #include <fmt/format.h>
 
-#include <mutex>
 #include <ranges>
 
 #include "crypto/encoding.h"
@@ -134,18 +133,17 @@ ledger::Result<ledger::BundleQuestion> question_of(const Request& request) {
 }
 
 enum class BundleForm : std::uint8_t { kWhole, kOutline, kBatch };
-using ProvenStates = std::shared_ptr<const std::vector<ProvenState>>;
 
-Answer bundles_of(const Context& context, const std::vector<ProvenState>& states,
+Answer bundles_of(const Context& context, const std::vector<ledger::StateAnswer>& states,
                   const ledger::BundleQuestion& question, BundleForm form, const std::string& note,
                   const crypto::Policy& policy) {
   constexpr std::size_t kBatchBytesMax = std::size_t{4} << 20;
   const auto* past = std::get_if<ledger::AskHeight>(&question);
-  if (past != nullptr && past->height > states.front().answer.height)
+  if (past != nullptr && past->height > states.front().height)
     return error(Code::E_UNAVAILABLE, UserMessage("block {} is not final on this node yet", past->height));
   std::vector<ledger::ProofSource> sources;
-  for (const ProvenState& state : states)
-    sources.push_back({state.answer, context.backend.index(), note, policy});
+  for (const ledger::StateAnswer& state : states)
+    sources.push_back({state, context.backend.index(), note, policy});
   if (form == BundleForm::kBatch) {
     const auto texts = ledger::make_bundles(sources, question, kBatchBytesMax);
     if (!texts) return until_new_voters_sign(texts.error());
@@ -155,34 +153,6 @@ Answer bundles_of(const Context& context, const std::vector<ProvenState>& states
   auto text = make(sources.front(), question);
   if (!text) return until_new_voters_sign(text.error());
   return Response::json(200, std::move(*text));
-}
-
-// Calls `done` once, with the states in the order of the keys.
-void prove_states(Backend& backend, const std::vector<ledger::SubjectKey>& keys,
-                  std::chrono::milliseconds timeout, std::function<void(ledger::Result<ProvenStates>)> done) {
-  struct Pending {
-    std::mutex mutex;
-    std::vector<ProvenState> states;
-    std::size_t missing = 0;
-    std::optional<ledger::Error> failure;
-    std::function<void(ledger::Result<ProvenStates>)> done;
-  };
-  const auto pending = std::make_shared<Pending>();
-  pending->states.resize(pending->missing = keys.size());
-  pending->done = std::move(done);
-  for (std::size_t at = 0; at < keys.size(); ++at) {
-    backend.proven(keys[at], timeout, [pending, at](ledger::Result<ProvenState> state) {
-      std::unique_lock lock(pending->mutex);
-      if (state)
-        pending->states[at] = std::move(*state);
-      else
-        pending->failure = state.error();
-      if (--pending->missing > 0) return;
-      lock.unlock();
-      if (pending->failure) return pending->done(*pending->failure);
-      pending->done(std::make_shared<const std::vector<ProvenState>>(std::move(pending->states)));
-    });
-  }
 }
 
 // An empty `kind` stands for a batch, whose keys are in the query.
@@ -226,28 +196,29 @@ void bundle(const ContextPtr& context, std::string_view kind, const Request& req
   if (!timeout) return refuse(timeout.error());
   const auto witnesses = requested_witnesses(*context, request);
   if (!witnesses) return refuse(witnesses.error());
-  const auto keys = keys_to_prove(backend, kind, request);
+  auto keys = keys_to_prove(backend, kind, request);
   if (!keys) return refuse(keys.error());
   const ReadQueue queue = form != BundleForm::kBatch && std::holds_alternative<ledger::AskState>(*question)
                               ? ReadQueue::kLookup
                               : ReadQueue::kScan;
   const auto until = std::chrono::steady_clock::now() + *timeout;
-  prove_states(backend, *keys, *timeout, [=](const ledger::Result<ProvenStates>& states) {
-    if (!states) return refuse(states.error());
-    const auto build = [context, states, question, form](const std::string& note,
-                                                         const crypto::Policy& policy) {
-      return bundles_of(*context, **states, *question, form, note, policy);
-    };
-    // The last state is the newest, so its checkpoint covers them all.
-    const FinalCheckpoint& checkpoint = (*states)->back().checkpoint;
-    if (const auto& quorum = *witnesses)
-      return respond_when_witnessed(context, {checkpoint.size, *quorum, time_left(until), queue, build},
-                                    request, respond);
-    context->read_queues.post(queue, request, respond, [=, note = checkpoint.note] {
-      Answer built = build(note, context->policy());
-      built ? respond(std::move(*built)) : refuse(built.error());
-    });
-  });
+  backend.proven(
+      std::move(*keys), payer_of(backend, request), *timeout, [=](ledger::Result<ProvenState> proven) {
+        if (!proven) return refuse(proven.error());
+        const auto state = std::make_shared<const ProvenState>(std::move(*proven));
+        const auto build = [context, state, question, form](const std::string& note,
+                                                            const crypto::Policy& policy) {
+          return bundles_of(*context, state->answers, *question, form, note, policy);
+        };
+        const FinalCheckpoint& checkpoint = state->checkpoint;
+        if (const auto& quorum = *witnesses)
+          return respond_when_witnessed(context, {checkpoint.size, *quorum, time_left(until), queue, build},
+                                        request, respond);
+        context->read_queues.post(queue, request, respond, [=, note = checkpoint.note] {
+          Answer built = build(note, context->policy());
+          built ? respond(std::move(*built)) : refuse(built.error());
+        });
+      });
 }
 
 std::vector<QueryParameter> bundle_parameters(const QueryParameter& own) {

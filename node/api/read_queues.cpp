@@ -28,6 +28,8 @@ constexpr ReadQueueRow kReadQueueRows[] = {
     {"tasks", 2, 4, 64},   {"dryrun", 2, 4, 64},
 };
 
+}  // namespace
+
 Payer payer_of(const Backend& backend, const Request& request) {
   const auto read = [&backend](const ledger::SubjectKey& key) { return backend.subject(key); };
   if (request.caller) {
@@ -35,8 +37,6 @@ Payer payer_of(const Backend& backend, const Request& request) {
   }
   return {Allowance::kAnonymous, request.remote};
 }
-
-}  // namespace
 
 ReadQueues::ReadQueues(Backend& backend) : backend_(backend) {
   const unsigned threads = std::thread::hardware_concurrency() / 2;

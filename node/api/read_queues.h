@@ -23,6 +23,8 @@ enum class ReadQueue : std::uint8_t {
   kDryRun,
 };
 
+[[nodiscard]] Payer payer_of(const Backend& backend, const Request& request);
+
 class ReadQueues {
  public:
   explicit ReadQueues(Backend& backend);

@@ -128,9 +128,9 @@ struct HeldEvidence {
   std::string reason;
 };
 
-// A subject as of an executed block that a final checkpoint covers.
+// Subjects as of one executed block that a final checkpoint covers.
 struct ProvenState {
-  ledger::StateAnswer answer;
+  std::vector<ledger::StateAnswer> answers;
   FinalCheckpoint checkpoint;
 };
 

@@ -17,6 +17,7 @@ ENVELOPE_RECORDS_MAX = 4096
 DRY_RUN_RECORDS_MAX = 64
 REQUEST_BYTES_MAX = 1536 * 1024
 IMPORT_ROWS_MAX = 500
+BATCH_PROOFS_MAX = 100
 STRANGER = "127.0.0.2"
 
 # Sends a request, and returns the status of the response; 0 if the node closed the connection.
@@ -88,6 +89,12 @@ def import_plans(member: Member) -> Abuse:
 
 def task_lists(port: int) -> Abuse:
     return Abuse(Endpoint(port, source=STRANGER), 48, repeat("/v1/tasks?limit=1000"))
+
+
+def proof_batches(port: int) -> Abuse:
+    """Of absent subjects, which lie all over the state tree."""
+    keys = ",".join(f"asset/{os.urandom(16).hex()}" for _ in range(BATCH_PROOFS_MAX))
+    return Abuse(Endpoint(port, source=STRANGER), 48, repeat(f"/v1/proofs?subjects={keys}"))
 
 
 @contextlib.contextmanager

@@ -214,17 +214,21 @@ void FakeBackend::await_waiting() const {
   }
 }
 
-void FakeBackend::proven(const ledger::SubjectKey& key, std::chrono::milliseconds,
+void FakeBackend::proven(std::vector<ledger::SubjectKey> keys, const Payer& /*payer*/,
+                         std::chrono::milliseconds /*timeout*/,
                          std::function<void(ledger::Result<ProvenState>)> done) {
   std::unique_lock lock(mutex_);
-  auto answer = chain_.ledger().prove(key);
-  if (!answer) return done(answer.error());
-  const FinalCheckpoint checkpoint = checkpoint_;
+  ProvenState state{{}, checkpoint_};
+  for (const ledger::SubjectKey& key : keys) {
+    auto answer = chain_.ledger().prove(key);
+    if (!answer) return done(answer.error());
+    state.answers.push_back(std::move(*answer));
+  }
   lock.unlock();
-  if (checkpoint.height < answer->height) {
+  if (state.checkpoint.height < state.answers.front().height) {
     return done(ledger::error(Code::E_FINALITY_STALLED, "no checkpoint covers the block yet"));
   }
-  done(ProvenState{std::move(*answer), checkpoint});
+  done(std::move(state));
 }
 
 void FakeBackend::wait_for_entries(std::uint64_t size, std::chrono::milliseconds timeout,

@@ -91,7 +91,7 @@ class FakeBackend final : public Backend {
     if (const auto* hook = before_read.load()) (*hook)(key);
     if (!fails_reads) return chain_.ledger().subject(key);
     state_damaged = true;
-    return ledger::error(ledger::Code::E_STORAGE_CORRUPT, "/srv/ledger/state/1.run");
+    return ledger::error(ledger::Code::E_STORAGE_CORRUPT, "/srv/ledger/state/1.sst");
   }
   [[nodiscard]] ledger::SubjectReader reader() const override {
     return [this, read = chain_.ledger().reader()](const ledger::SubjectKey& key) {
@@ -106,7 +106,7 @@ class FakeBackend final : public Backend {
     }
     return chain_.ledger().subjects(prefix, after, limit);
   }
-  void proven(const ledger::SubjectKey& key, std::chrono::milliseconds timeout,
+  void proven(std::vector<ledger::SubjectKey> keys, const Payer& payer, std::chrono::milliseconds timeout,
               std::function<void(ledger::Result<ProvenState>)> done) override;
   // Until it is told otherwise it is up to date.
   void catch_up(std::chrono::milliseconds /*timeout*/,
