@@ -276,10 +276,11 @@ class StoryReader {
     std::map<std::string, ledger::Seconds> lent;
     for (const json::value& one : array_at(story_.register_entry, "lent"))
       lent[text_at(object_in(one), "grant")] = signed_at(object_in(one), "to_s");
+    for (const StoryEvent& event : story_.events) {
+      if (event.kind == "licence_ended") lent.erase(event.id);
+    }
     for (StoryEvent& event : story_.events) {
       if (event.kind == "licensed") event.is_open = lent[event.id] > moment();
-      if (event.kind == "licence_ended")
-        std::ranges::find(story_.events, event.id, &StoryEvent::id)->is_open = false;
       if ((event.kind == "revoked" || event.kind == "deregistered") && !story_.certificate->state.revoked()) {
         story_.certificate->state.set_revoked(true);
         story_.certificate->state.set_revoked_at_s(static_cast<ledger::Seconds>(event.time_ms / 1000));
