@@ -24,7 +24,7 @@
 #include "ledger/format/membership.h"
 #include "ledger/format/recovery.h"
 #include "ledger/officers.h"
-#include "ledger/runs/scratch_store.h"
+#include "ledger/storage/scratch_store.h"
 
 namespace circula::ledger {
 namespace {

@@ -4,7 +4,8 @@
 
 #include "crypto/encoding.h"
 #include "ledger/proof/chain_file.h"
-#include "ledger/runs/open_store.h"
+#include "ledger/storage/earlier_store.h"
+#include "ledger/storage/open_store.h"
 
 namespace circula::ledger {
 namespace {
@@ -15,19 +16,20 @@ bool is_filled(const std::string& directory) {
 }
 
 // None when the directory is not there: opening would create it.
-Result<std::unique_ptr<DiskStorage>> open_instance(const std::string& directory, const char* name,
-                                                   Instance instance, std::uint64_t* torn_tails = nullptr) {
+Result<std::unique_ptr<Storage>> open_instance(const std::string& directory, const char* name,
+                                               Instance instance, std::uint64_t* torn_tails = nullptr) {
   const std::string path = directory + "/" + name;
-  if (!is_filled(path)) return std::unique_ptr<DiskStorage>();
+  if (!is_filled(path)) return std::unique_ptr<Storage>();
   StoreOptions options;
   options.instance = instance;
   options.directory = path;
   const bool is_earlier =
       instance != Instance::kChain && instance != Instance::kMeta && has_other_format(system_disk(), path);
-  auto opened = is_earlier ? open_store_of_format_1(std::move(options)) : open_store(std::move(options));
+  if (is_earlier) return open_earlier_store(std::move(options));
+  auto opened = open_store(std::move(options));
   if (!opened) return opened.error();
   if (torn_tails != nullptr) *torn_tails += (*opened)->torn_tails().size();
-  return std::move(*opened);
+  return std::unique_ptr<Storage>(std::move(*opened));
 }
 
 // What a node that began with a snapshot keeps until it has executed all that came before

@@ -6,18 +6,19 @@
 
 namespace circula::ledger {
 
-BackgroundThread::BackgroundThread(const char* name) : thread_([this, name] { run(name); }) {}
+BackgroundThreads::BackgroundThreads(const char* name, int count) {
+  while (std::ssize(threads_) < count) threads_.emplace_back([this, name] { run(name); });
+}
 
-BackgroundThread::~BackgroundThread() {
+BackgroundThreads::~BackgroundThreads() {
   {
     const std::lock_guard lock(mutex_);
     stopping_ = true;
   }
-  wake_.notify_one();
-  thread_.join();
+  wake_.notify_all();
 }
 
-void BackgroundThread::schedule(Job job) {
+void BackgroundThreads::schedule(Job job) {
   {
     const std::lock_guard lock(mutex_);
     jobs_.push_back(job);
@@ -25,7 +26,12 @@ void BackgroundThread::schedule(Job job) {
   wake_.notify_one();
 }
 
-void BackgroundThread::run(const char* name) {
+void BackgroundThreads::finish() {
+  std::unique_lock lock(mutex_);
+  idle_.wait(lock, [this] { return jobs_.empty() && running_ == 0; });
+}
+
+void BackgroundThreads::run(const char* name) {
   pthread_setname_np(pthread_self(), name);
   std::unique_lock lock(mutex_);
   while (true) {
@@ -33,19 +39,21 @@ void BackgroundThread::run(const char* name) {
     if (jobs_.empty()) return;
     const Job job = jobs_.front();
     jobs_.pop_front();
+    ++running_;
     lock.unlock();
     job.function(job.argument);
     lock.lock();
+    if (--running_ == 0) idle_.notify_all();
   }
 }
 
-std::uint64_t BackgroundThread::now_us() {
+std::uint64_t BackgroundThreads::now_us() {
   const auto since_start = std::chrono::steady_clock::now().time_since_epoch();
   return static_cast<std::uint64_t>(
       std::chrono::duration_cast<std::chrono::microseconds>(since_start).count());
 }
 
-void BackgroundThread::sleep_us(std::uint64_t duration_us) {
+void BackgroundThreads::sleep_us(std::uint64_t duration_us) {
   std::this_thread::sleep_for(std::chrono::microseconds(duration_us));
 }
 

@@ -24,7 +24,7 @@ struct Versions {
   bool operator==(const Versions&) const = default;
 };
 
-// The newest that this program knows. Derived stores have a format of their own (RunStorage::kFormat).
+// The newest that this program knows. Derived stores have a format of their own (kDerivedFormat).
 inline constexpr Versions kVersions{.format = 1, .rules = 5};
 
 // Holds the directory until it is destroyed.

@@ -1,6 +1,7 @@
 #include "ledger/storage/disk_storage.h"
 
 #include <cerrno>
+#include <system_error>
 
 #include "crypto/encoding.h"
 
@@ -10,6 +11,10 @@ namespace {
 constexpr const char* kCorruptFile = "/CORRUPT";
 
 }  // namespace
+
+std::string StoreOptions::quarantine_directory() const {
+  return quarantine.empty() ? parent_directory(directory) + "/quarantine" : quarantine;
+}
 
 Result<std::uint64_t> directory_bytes(DiskCalls& disk, const std::string& directory) {
   std::vector<std::string> names;
@@ -40,6 +45,17 @@ Result<DirectoryLock> StoreDirectory::take(const StoreOptions& options) {
                              options.directory));
   }
   return lock;
+}
+
+Error StoreDirectory::library_error(const std::string& status, bool is_corruption) const {
+  // A status carries errno only as text.
+  for (const int number : {ENFILE, EMFILE}) {
+    if (!status.contains(std::generic_category().message(number))) continue;
+    errno = number;
+    return disk_error("cannot open a file in {}", options_.directory);
+  }
+  return error(is_corruption ? Code::E_STORAGE_CORRUPT : Code::E_STORAGE_FAILED,
+               UserMessage("{}: {}", options_.directory, status));
 }
 
 Error StoreDirectory::noted(Error met) const {

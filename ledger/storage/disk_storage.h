@@ -1,5 +1,5 @@
-// What the two stores on disk have in common: LevelDB (leveldb_storage.h) and sorted runs
-// (ledger/runs/run_storage.h). ledger/runs/open_store.h chooses between them.
+// What the two stores on disk have in common: LevelDB (leveldb_storage.h) and RocksDB (rocksdb_storage.h). open_store.h
+// chooses between them.
 //
 // E_STORAGE_CORRUPT from opening, get(), scan() or write(): the caller decides. state/ and index/ are
 // moved away and built again by execution; chain/ and meta/ put the node in doubt. Opening does not read all rows,
@@ -29,12 +29,14 @@ struct StoreOptions {
   Versions versions = kVersions;
   FailureListener on_failure;            // also of a failure while it is opened; see failure_latch.h
   DiskCalls* disk = &system_disk();      // must outlive the storage and its snapshots
-  BackgroundWork* background = nullptr;  // the same; none: a thread of its own
+  BackgroundWork* background = nullptr;  // the same; none: threads of its own
   bool notes_corruption = false;
-  // LevelDB's write buffer, or a step of a merge of runs. 0: the instance's own; tests make it small.
+  // LevelDB's write buffer. 0: the instance's own; tests make it small.
   std::size_t work_bytes = 0;
   // Called on the reading thread, before get() or scan() returns the error.
   FailureListener on_read_failure = {};
+
+  [[nodiscard]] std::string quarantine_directory() const;
 };
 
 // Of the files in it; 0 when it is not there.
@@ -57,6 +59,8 @@ class StoreDirectory {
       : options_(std::move(options)), lock_(std::move(lock)) {}
 
   [[nodiscard]] const StoreOptions& options() const { return options_; }
+  // For a status of LevelDB or RocksDB.
+  [[nodiscard]] Error library_error(const std::string& status, bool is_corruption) const;
   // For the next start; when that cannot be written, it meets the corruption again. From any thread.
   [[nodiscard]] Error noted(Error met) const;
   // As noted(), and calls on_read_failure.

@@ -113,7 +113,8 @@ class WritableFile final : public leveldb::WritableFile {
 
   Status Append(const Slice& data) override {
     if (latch_.tripped()) return refused(latch_);
-    if (unsynced_bytes_ >= kUnsyncedBytesMax && file_.path_.ends_with(".ldb")) {
+    if (unsynced_bytes_ >= kUnsyncedBytesMax &&
+        (file_.path_.ends_with(".ldb") || file_.path_.ends_with(".sst"))) {
       if (Status status = Sync(); !status.ok()) return status;
     }
     if (buffer_.size() + data.size() <= kWriteBufferBytes) {
@@ -205,8 +206,8 @@ class HeldLock final : public leveldb::FileLock {};
 LevelDbEnv::LevelDbEnv(DiskCalls& disk, FailureLatch& latch, BackgroundWork* background)
     : disk_(disk),
       latch_(latch),
-      thread_(background == nullptr ? std::make_unique<BackgroundThread>("leveldb") : nullptr),
-      background_(background == nullptr ? *thread_ : *background) {}
+      thread_("leveldb", background == nullptr ? 1 : 0),
+      background_(background == nullptr ? thread_ : *background) {}
 
 Status LevelDbEnv::NewSequentialFile(const std::string& path, leveldb::SequentialFile** file) {
   *file = nullptr;

@@ -69,7 +69,7 @@ class LevelDbEnv final : public leveldb::Env {
   DiskCalls& disk_;
   FailureLatch& latch_;
   std::atomic<std::uint64_t> written_{0};
-  const std::unique_ptr<BackgroundThread> thread_;
+  BackgroundThreads thread_;
   BackgroundWork& background_;
 };
 

@@ -7,8 +7,6 @@
 #include <leveldb/options.h>
 #include <leveldb/write_batch.h>
 
-#include <cerrno>
-#include <system_error>
 #include <utility>
 
 #include "crypto/encoding.h"
@@ -68,15 +66,8 @@ struct LevelDbStorage::Core {
         env(*options.disk, latch, options.background) {}
 
   [[nodiscard]] Error to_error(const leveldb::Status& status) const {
-    if (latch.tripped()) return latch.cause();
-    const UserMessage detail("{}: {}", options.directory, status.ToString());
-    // A Status carries errno only as text.
-    for (const int number : {EMFILE, ENFILE}) {
-      if (!detail.text().ends_with(std::generic_category().message(number))) continue;
-      errno = number;
-      return disk_error("cannot open a file in {}", options.directory);
-    }
-    return error(status.IsCorruption() ? Code::E_STORAGE_CORRUPT : Code::E_STORAGE_FAILED, detail);
+    return latch.tripped() ? latch.cause()
+                           : directory.library_error(status.ToString(), status.IsCorruption());
   }
 
   [[nodiscard]] leveldb::ReadOptions read_options(const leveldb::Snapshot* at) const {
@@ -226,8 +217,7 @@ class LevelDbStorage::View final : public Snapshot {
 Result<std::unique_ptr<LevelDbStorage>> LevelDbStorage::open(StoreOptions options) {
   auto lock = StoreDirectory::take(options);
   if (!lock) return lock.error();
-  if (options.quarantine.empty()) options.quarantine = parent_directory(options.directory) + "/quarantine";
-  auto cut = cut_torn_tails(*options.disk, options.directory, options.quarantine);
+  auto cut = cut_torn_tails(*options.disk, options.directory, options.quarantine_directory());
   if (!cut) return cut.error();
   const auto core = std::make_shared<Core>(std::move(*lock), std::move(options));
   core->torn_tails = std::move(*cut);

@@ -88,11 +88,12 @@ class Inspection {
   Inspection(DiskCalls& disk, std::string directory) : disk_(disk), directory_(std::move(directory)) {}
 
   // Every cut that is needed, or the corruption that was found. Changes nothing.
-  Result<Cuts> run() {
+  Result<Cuts> run(Engine engine) {
     auto listed = list_database(disk_, directory_);
     if (!listed) return listed.error();
     if (!listed->has_current) return without_current(*listed);
-    if (auto read = read_manifest(); !read) return read.error();
+    if (auto read = read_manifest(engine); !read) return read.error();
+    if (engine == Engine::kRocksDb) return std::move(cuts_);
     if (auto scanned = scan_living_logs(*listed); !scanned) return scanned.error();
     return std::move(cuts_);
   }
@@ -112,7 +113,7 @@ class Inspection {
     return Cuts{};
   }
 
-  Result<void> read_manifest() {
+  Result<void> read_manifest(Engine engine) {
     const auto current = read_file(disk_, directory_ + "/CURRENT", kCurrentBytesMax);
     if (!current) return current.error();
     std::string_view name = crypto::as_text(*current);
@@ -128,6 +129,7 @@ class Inspection {
       edits_good = edits_good && apply_version_edit(edit, numbers_);
     });
     if (!scanned) return scanned.error();
+    if (engine == Engine::kRocksDb) return {};  // it checks its edits itself
     if (!edits_good) return corrupt(UserMessage("{} contains a record that is not a version edit", manifest));
     if (!numbers_.complete()) {
       return corrupt(
@@ -225,8 +227,8 @@ Result<void> cut(DiskCalls& disk, const std::string& path, std::uint64_t intact_
 }  // namespace
 
 Result<std::vector<TornTail>> cut_torn_tails(DiskCalls& disk, const std::string& directory,
-                                             const std::string& quarantine) {
-  auto cuts = Inspection(disk, directory).run();
+                                             const std::string& quarantine, Engine engine) {
+  auto cuts = Inspection(disk, directory).run(engine);
   if (!cuts) return cuts.error();
   for (const Cuts::Room& room : cuts->rooms) {
     if (auto done = cut(disk, directory + "/" + room.file, room.begin); !done) return done.error();

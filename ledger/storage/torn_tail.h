@@ -15,6 +15,8 @@
 // has changed. A cut file is first copied whole to the quarantine directory and synced there. RepairDB is
 // never used. The unused room of a log that was not closed is cut too; that loses nothing, and nobody is told.
 //
+// RocksDB's MANIFEST has the same framing, and is cut by the same rule. Its logs are empty.
+//
 // Crash: at any point, doing it again is right. Threads: hold the directory's lock.
 #pragma once
 
@@ -38,7 +40,10 @@ struct TornTail {
   std::string copy;  // path of the whole file as it was found
 };
 
+enum class Engine : std::uint8_t { kLevelDb, kRocksDb };
+
 [[nodiscard]] Result<std::vector<TornTail>> cut_torn_tails(DiskCalls& disk, const std::string& directory,
-                                                           const std::string& quarantine);
+                                                           const std::string& quarantine,
+                                                           Engine engine = Engine::kLevelDb);
 
 }  // namespace circula::ledger

@@ -8,6 +8,7 @@
 #include "ledger/storage/directory.h"
 #include "ledger/storage/disk_reserve.h"
 #include "ledger/storage/durable_file.h"
+#include "ledger/storage/earlier_store.h"
 #include "node/chain/chain_scrub.h"
 #include "node/runtime/event_log.h"
 #include "node/runtime/fault_log.h"
@@ -242,8 +243,7 @@ Result<void> check_can_begin_anew(const ChainStore& store) {
 std::uint64_t height_of_earlier_index(const StorageOptions& options) {
   const std::string path = options.directory + "/index";
   if (!ledger::has_other_format(options.disk, path)) return 0;
-  const auto index =
-      ledger::open_store_of_format_1(store_options(options.disk, path, ledger::Instance::kIndex));
+  const auto index = ledger::open_earlier_store(store_options(options.disk, path, ledger::Instance::kIndex));
   if (!index) return 0;
   const auto height = ledger::LogIndex(**index).height();
   return height ? height->value_or(0) : 0;

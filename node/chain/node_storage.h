@@ -15,8 +15,8 @@
 #include <memory>
 #include <string>
 
-#include "ledger/runs/open_store.h"
 #include "ledger/storage/disk_calls.h"
+#include "ledger/storage/open_store.h"
 #include "node/chain/chain_store.h"
 #include "node/chain/snapshot_join.h"
 #include "node/replica/replica.h"

@@ -2,8 +2,8 @@
 
 #include <filesystem>
 
-#include "ledger/runs/open_store.h"
 #include "ledger/storage/memory_storage.h"
+#include "ledger/storage/open_store.h"
 #include "node/runtime/event_log.h"
 
 namespace circula::node::views {

@@ -36,7 +36,7 @@ find_library(SQLITECPP_LIBRARY SQLiteCpp REQUIRED)
 find_library(SQLITE_LIBRARY sqlite3 REQUIRED)
 find_library(CURL_LIBRARY curl REQUIRED)
 
-# Rotated gateway logs. Zstandard also compresses the derived stores.
+# Rotated gateway logs.
 foreach(name z bz2 lzma zstd)
   find_library(${name}_LIBRARY ${name} REQUIRED)
   list(APPEND COMPRESSION_LIBRARIES ${${name}_LIBRARY})
@@ -58,6 +58,12 @@ find_library(LEVELDB_LIBRARY leveldb REQUIRED)
 add_library(leveldb INTERFACE)
 target_include_directories(leveldb SYSTEM INTERFACE ${LEVELDB_INCLUDE_DIR})
 target_link_libraries(leveldb INTERFACE ${LEVELDB_LIBRARY})
+
+find_path(ROCKSDB_INCLUDE_DIR rocksdb/db.h REQUIRED)
+find_library(ROCKSDB_LIBRARY rocksdb REQUIRED)
+add_library(rocksdb INTERFACE)
+target_include_directories(rocksdb SYSTEM INTERFACE ${ROCKSDB_INCLUDE_DIR})
+target_link_libraries(rocksdb INTERFACE ${ROCKSDB_LIBRARY})
 
 # Only the registry and the text serialiser: the pull part brings a second web server.
 find_path(PROMETHEUS_INCLUDE_DIR prometheus/registry.h REQUIRED)

@@ -95,9 +95,9 @@ ProcessFigures Consortium::figures(unsigned id) const {
   }
   std::error_code failed;
   for (fs::directory_iterator at(proc + "/fd", failed), end; !failed && at != end; at.increment(failed)) {
-    // How many runs a store has depends on when it is asked; those that it has replaced end otherwise, and count.
+    // How many tables a store has depends on when it is asked; those that it has replaced end otherwise, and count.
     std::error_code closed;
-    if (fs::read_symlink(at->path(), closed).extension() != ".run") ++figures.descriptors;
+    if (fs::read_symlink(at->path(), closed).extension() != ".sst") ++figures.descriptors;
   }
   return figures;
 }

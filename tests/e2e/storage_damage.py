@@ -41,7 +41,7 @@ def main():
         data = node.config.parent
         for command in "up", "bench --rate 100 --seconds 1 --clients 4", "down":
             run(*command.split(), "--dir", data.parent, CIRCULA_HOME=str(node.directory))
-        # New stores have too few runs for a merge, which would meet the damage first and end the process.
+        # New stores have too few tables for a merge, which would meet the damage first and end the process.
         for store in "state", "index":
             shutil.rmtree(data / store)
         (data / "damage").mkdir()
@@ -49,11 +49,11 @@ def main():
         with node.running():
             eventually("the node is idle", lambda: is_ready(node.port) and is_idle(node))
             eventually("a scrub clears an earlier finding", lambda: not (data / "damage/chain").exists())
-            eventually("the index is on disk", lambda: list(data.glob("index/*.run")))
+            eventually("the index is on disk", lambda: list(data.glob("index/0*.sst")))
             intact = get(node.port, ENTRIES)
             assert intact[0] == 200 and error_count(node, "index") == 0
 
-            for path in data.glob("index/*.run"):
+            for path in data.glob("index/0*.sst"):
                 with open(path, "r+b") as file:
                     file.write(b"x" * path.stat().st_size)
 

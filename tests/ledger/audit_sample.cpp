@@ -7,7 +7,7 @@
 #include "crypto/encoding.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/proof/chain_file.h"
-#include "ledger/runs/open_store.h"
+#include "ledger/storage/open_store.h"
 #include "tests/ledger/record_numbers.h"
 
 namespace circula::ledger::testing {

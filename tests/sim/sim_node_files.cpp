@@ -148,7 +148,8 @@ void SimNode::end(const ledger::Error& why) {
   if (!files_ || !is_fault_of_disk(why.code) || was_healed)
     throw Violation("storage", "node " + std::to_string(id_) + ": " + why.detail.text());
   sometimes<"a node ends because its disk fails">();
-  world_.trace(id_, "ends", crypto::as_bytes(why.detail.text()));
+  // RocksDB's messages quote checksums over its random session id.
+  world_.trace(id_, "ends", crypto::as_bytes(std::to_string(static_cast<int>(why.code))));
   forget();
   files_->is_dark() && world_.random().chance(500'000) ? files_->lose_power() : files_->end_process();
   world_.saw_end(id_);

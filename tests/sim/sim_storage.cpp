@@ -1,6 +1,6 @@
 #include "tests/sim/sim_storage.h"
 
-#include "ledger/runs/run_storage.h"
+#include "ledger/storage/leveldb_storage.h"
 
 namespace circula::sim {
 
@@ -17,17 +17,15 @@ ledger::Result<std::unique_ptr<SimStorage>> SimStorage::open(ledger::StoreOption
   options.background = baton.get();
   auto opened = ledger::open_store(std::move(options));
   if (!opened) return opened.error();
-  baton->drain();
-  return std::unique_ptr<SimStorage>(new SimStorage(std::move(baton), std::move(*opened)));
+  const std::size_t jobs = dynamic_cast<ledger::LevelDbStorage*>(opened->get()) != nullptr ? SIZE_MAX : 1;
+  baton->drain(jobs);
+  return std::unique_ptr<SimStorage>(new SimStorage(std::move(baton), std::move(*opened), jobs));
 }
 
 ledger::Result<void> SimStorage::write(const ledger::WriteBatch& batch) {
   auto written = storage_->write(batch);
-  constexpr std::size_t kStepsOfMerges = 2;
-  baton_->drain(is_runs() ? kStepsOfMerges : SIZE_MAX);
+  baton_->drain(jobs_at_once_);
   return written;
 }
-
-bool SimStorage::is_runs() const { return dynamic_cast<ledger::RunStorage*>(storage_.get()) != nullptr; }
 
 }  // namespace circula::sim

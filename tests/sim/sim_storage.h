@@ -2,7 +2,7 @@
 // for it has returned (the "baton"). Equal calls on equal disks give equal files.
 //
 // LevelDB's is done until none is left, so a write never waits for it: it fills the write buffer once at the most.
-// Runs get a few steps after each write, so that writes and crashes come in the middle of merges.
+// RocksDB gets one job after each write, because a merge that lacks space schedules itself again.
 //
 // Threads: one.
 #pragma once
@@ -10,7 +10,7 @@
 #include <deque>
 #include <memory>
 
-#include "ledger/runs/open_store.h"
+#include "ledger/storage/open_store.h"
 
 namespace circula::sim {
 
@@ -19,7 +19,8 @@ class Baton final : public ledger::BackgroundWork {
   void schedule(Job job) override { jobs_.push_back(job); }
   std::uint64_t now_us() override { return now_us_; }
   void sleep_us(std::uint64_t duration_us) override { now_us_ += duration_us; }
-  void drain(std::size_t jobs_max = SIZE_MAX);
+  void finish() override { drain(SIZE_MAX); }
+  void drain(std::size_t jobs_max);
 
  private:
   std::deque<Job> jobs_;
@@ -30,7 +31,7 @@ class SimStorage final : public ledger::Storage {
  public:
   // `options` but for the background work.
   [[nodiscard]] static ledger::Result<std::unique_ptr<SimStorage>> open(ledger::StoreOptions options);
-  ~SimStorage() override { baton_->drain(); }
+  ~SimStorage() override { baton_->drain(jobs_at_once_); }
   SimStorage(const SimStorage&) = delete;
   SimStorage& operator=(const SimStorage&) = delete;
 
@@ -46,14 +47,15 @@ class SimStorage final : public ledger::Storage {
     return storage_->snapshot();
   }
   [[nodiscard]] bool failed() const override { return storage_->failed(); }
-  [[nodiscard]] bool is_runs() const;
 
  private:
-  SimStorage(std::unique_ptr<Baton> baton, std::unique_ptr<ledger::DiskStorage> storage)
-      : baton_(std::move(baton)), storage_(std::move(storage)) {}
+  SimStorage(std::unique_ptr<Baton> baton, std::unique_ptr<ledger::DiskStorage> storage,
+             std::size_t jobs_at_once)
+      : baton_(std::move(baton)), storage_(std::move(storage)), jobs_at_once_(jobs_at_once) {}
 
   std::unique_ptr<Baton> baton_;
   std::unique_ptr<ledger::DiskStorage> storage_;
+  std::size_t jobs_at_once_;
 };
 
 }  // namespace circula::sim

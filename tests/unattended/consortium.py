@@ -37,7 +37,7 @@ def node_url(number: int) -> str:
 class Node(Process):
     """Serves HTTPS itself, or stands behind the manual's reverse proxy."""
 
-    # Its caches fill, its sorted runs vary between merges, and services take their connections from node to node.
+    # Its caches fill, its tables vary between merges, and services take their connections from node to node.
     memory_slack_mib, open_files_slack = 16, 32
 
     def __init__(self, machine: Machine, number: int, owner: Party, directory: Path) -> None:

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "ledger/runs/open_store.h"
 #include "ledger/storage/leveldb_storage.h"
+#include "ledger/storage/open_store.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/provoked_error.h"
 #include "tests/ledger/scratch_directory.h"

@@ -9,8 +9,8 @@
 #include <random>
 #include <thread>
 
-#include "ledger/runs/open_store.h"
 #include "ledger/storage/memory_storage.h"
+#include "ledger/storage/open_store.h"
 #include "tests/ledger/scratch_directory.h"
 
 namespace circula::ledger {
@@ -40,23 +40,23 @@ struct InMemory {
   Storage& get() { return storage; }
 };
 
-template <bool kInRuns>
+template <bool kIsDerived>
 struct OnDisk {
   test::ScratchDirectory scratch;
   std::unique_ptr<DiskStorage> storage = open().value();
   Storage& get() { return *storage; }
 
-  // LevelDB flushes and compacts soon, and merges take several steps.
+  // LevelDB flushes and compacts soon.
   [[nodiscard]] Result<std::unique_ptr<DiskStorage>> open() const {
     StoreOptions options;
     options.directory = scratch / "state";
     options.work_bytes = 65536;
-    options.instance = kInRuns ? Instance::kState : Instance::kChain;
+    options.instance = kIsDerived ? Instance::kState : Instance::kChain;
     return open_store(options);
   }
 };
 struct InLevelDb : OnDisk<false> {};
-struct InRuns : OnDisk<true> {};
+struct InRocksDb : OnDisk<true> {};
 
 template <class Kind>
 class StorageContract : public ::testing::Test {
@@ -65,7 +65,7 @@ class StorageContract : public ::testing::Test {
   Storage& storage_ = kind_.get();
 };
 
-using Kinds = ::testing::Types<InMemory, InLevelDb, InRuns>;
+using Kinds = ::testing::Types<InMemory, InLevelDb, InRocksDb>;
 TYPED_TEST_SUITE(StorageContract, Kinds);
 
 TYPED_TEST(StorageContract, reads_what_was_written_and_nothing_else) {
@@ -229,7 +229,7 @@ TEST(MemoryStorage, refuses_everything_after_a_failure_until_the_disk_is_repaire
 
 template <class Kind>
 class StorageOnDisk : public ::testing::Test {};
-using DiskKinds = ::testing::Types<InLevelDb, InRuns>;
+using DiskKinds = ::testing::Types<InLevelDb, InRocksDb>;
 TYPED_TEST_SUITE(StorageOnDisk, DiskKinds);
 
 TYPED_TEST(StorageOnDisk, keeps_its_directory_open_while_a_snapshot_lives) {

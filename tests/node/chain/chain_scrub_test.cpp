@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "ledger/runs/open_store.h"
 #include "ledger/storage/memory_storage.h"
+#include "ledger/storage/open_store.h"
 #include "node/chain/chain_rows.h"
 #include "tests/ledger/faulty_disk.h"
 

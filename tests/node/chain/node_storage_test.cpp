@@ -94,7 +94,7 @@ class NodeStorageTest : public ::testing::Test {
   void flip_a_bit_of(const Bytes& key) const {
     int found = 0;
     for (const auto& entry : fs::directory_iterator(scratch_.path() / "state")) {
-      if (entry.path().extension() != ".run") continue;
+      if (entry.path().extension() != ".sst") continue;
       std::string content = ledger::test::read_text(entry.path());
       const std::size_t at = content.find(crypto::as_text(ByteView(key).last(16)));
       if (at == std::string::npos) continue;
@@ -220,7 +220,7 @@ TEST_F(NodeStorageTest, keeps_stores_of_an_earlier_format_if_an_old_block_is_los
 // There is no block yet: what a beginning has left in state/ is worth nothing.
 TEST_F(NodeStorageTest, begins_anew_on_a_state_that_is_corrupt) {
   { (void)start(); }
-  ledger::test::write_text(scratch_ / "state/0000000001-0000000009.run", "rotten");
+  ledger::test::write_text(scratch_ / "state/CURRENT", "rotten");
   EXPECT_EQ(times_begun(), 1);
   EXPECT_TRUE(fs::exists(scratch_.path() / "quarantine-state" / "state"));
 }
@@ -272,7 +272,7 @@ TEST_F(NodeStorageTest, keeps_no_copy_of_a_corrupt_state_without_room_for_it) {
   { (void)start(); }
   for (const bool has_room : {true, false}) {
     if (!has_room) disk_.free = 0;
-    ledger::test::write_text(scratch_ / "state/0000000001-0000000009.run", "rotten");
+    ledger::test::write_text(scratch_ / "state/CURRENT", "rotten");
     ASSERT_TRUE(try_to_start({{}, disk_, {}}));
     EXPECT_EQ(fs::exists(scratch_.path() / "quarantine-state"), has_room);
   }

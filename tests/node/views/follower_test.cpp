@@ -28,6 +28,8 @@ class Organisations final : public View {
     newest_ms = change.time_ms().value();
     const std::string row = "t" + change.key;
     rows.publish(crypto::as_bytes(row), ledger::Bytes{static_cast<std::uint8_t>(change.subject.count())});
+    rows.publish(crypto::as_bytes("u" + change.key),
+                 ledger::Bytes(4'096));  // in blocks that stay out of the cache
     return {};
   }
   ledger::SubjectKey faults_on;
@@ -130,7 +132,7 @@ TEST_F(FollowedViews, rows_of_another_version_or_chain_are_made_again) {
 
 TEST_F(FollowedViews, damaged_or_missing_rows_are_made_again) {
   const Versions all = follow();
-  ledger::test::write_text(scratch / "views/0000000001-0000000999.run", "no run");
+  ledger::test::write_text(scratch / "views/CURRENT", "rotten");
   EXPECT_EQ(follow(), all);
   EXPECT_EQ(told, 16);
   ledger::test::write_text(scratch / "views/VERSION", "circula directory\nformat 99\nrules 1\n");
@@ -174,10 +176,9 @@ TEST_F(FollowedViews, damage_that_only_a_reader_meets_is_reported_and_repaired) 
   earlier_read = [&](const HeldViews& held) {
     const ledger::WriteBehind& rows = held;
     for (const auto& file : std::filesystem::directory_iterator(scratch / "views")) {
-      if (file.path().extension() == ".run")
+      if (file.path().extension() == ".sst")
         ledger::test::write_text(file.path(), std::string(file.file_size(), 'x'));
     }
-    // This scan seeks no key, so it bypasses the cache.
     EXPECT_FALSE(
         rows.scan(ledger::KeyRange::all(), ledger::Direction::kReverse, [](auto, auto) { return true; }));
     EXPECT_TRUE(held.has_failed());

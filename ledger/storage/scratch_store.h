@@ -1,4 +1,4 @@
-// A temporary store: in memory while it is small, then sorted runs in files that have no name. The kernel frees such
+// A temporary store: in memory while it is small, then RocksDB in files that have no name. The kernel frees such
 // files however the process ends, so no confidential row stays behind. Nothing is synced.
 //
 // Threads: one writes at a time; any may read meanwhile.
@@ -43,7 +43,7 @@ class ScratchStore final : public Storage {
   const std::unique_ptr<DiskCalls> files_;
   FailureLatch failure_{FailureListener()};
   MemoryStorage memory_;
-  std::unique_ptr<Storage> runs_;
+  std::unique_ptr<Storage> disk_;
   std::atomic<Storage*> current_{&memory_};
   std::atomic<bool> lacks_disk_{false};
   std::size_t written_bytes_ = 0;

@@ -1,4 +1,4 @@
-// Opens a node's stores: chain/ and meta/ are LevelDB, and those that derive from them are sorted runs.
+// Opens a node's stores: chain/ and meta/ are LevelDB, and those that derive from them are RocksDB.
 #pragma once
 
 #include <memory>
@@ -12,8 +12,5 @@ namespace circula::ledger {
 
 // Whether a derived store was written by a release that lays it out differently, so that it must be rebuilt.
 [[nodiscard]] bool has_other_format(DiskCalls& disk, const std::string& directory);
-
-// For an audit, which only reads: state/ or index/ as a release up to 0.5.0 left it, in LevelDB or in uncompressed runs.
-[[nodiscard]] Result<std::unique_ptr<DiskStorage>> open_store_of_format_1(StoreOptions options);
 
 }  // namespace circula::ledger

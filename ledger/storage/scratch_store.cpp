@@ -1,4 +1,4 @@
-#include "ledger/runs/scratch_store.h"
+#include "ledger/storage/scratch_store.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -9,7 +9,7 @@
 #include <mutex>
 
 #include "crypto/try.h"
-#include "ledger/runs/run_storage.h"
+#include "ledger/storage/rocksdb_storage.h"
 
 namespace circula::ledger {
 namespace {
@@ -96,7 +96,7 @@ Result<std::unique_ptr<Snapshot>> ScratchStore::snapshot() const { return curren
 
 Result<void> ScratchStore::write(const WriteBatch& batch) {
   written_bytes_ += batch.size_bytes();
-  if (written_bytes_ > memory_bytes_ && !runs_ && !lacks_disk_) {
+  if (written_bytes_ > memory_bytes_ && !disk_ && !lacks_disk_) {
     CIRCULA_TRY(move_to_disk());
   }
   return current_.load()->write(batch);
@@ -109,7 +109,7 @@ Result<void> ScratchStore::move_to_disk() {
   options.directory = directory_;
   options.disk = files_.get();
   options.on_failure = options.on_read_failure = [this](const Error& cause) { failure_.trip(cause); };
-  auto opened = RunStorage::open(std::move(options));
+  auto opened = open_rocksdb(std::move(options));
   lacks_disk_ = !opened;
   if (!opened) return {};
   WriteBatch rows;
@@ -119,8 +119,8 @@ Result<void> ScratchStore::move_to_disk() {
   };
   CIRCULA_TRY(memory_.scan(KeyRange::all(), Direction::kForward, copy));
   CIRCULA_TRY((*opened)->write(rows));
-  runs_ = std::move(*opened);
-  current_ = runs_.get();
+  disk_ = std::move(*opened);
+  current_ = disk_.get();
   return {};
 }
 

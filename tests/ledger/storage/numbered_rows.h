@@ -1,4 +1,4 @@
-// Rows that a number makes, and a store of runs whose merges happen when a test says so.
+// Rows that a number makes, and a derived store whose merges happen when a test says so.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -7,11 +7,11 @@
 #include <deque>
 #include <random>
 
-#include "ledger/runs/open_store.h"
-#include "ledger/runs/run_format.h"
+#include "crypto/encoding.h"
+#include "ledger/storage/open_store.h"
 #include "tests/ledger/faulty_disk.h"
 
-namespace circula::ledger::runs::testing {
+namespace circula::ledger::numbered_rows {
 
 inline Bytes key_of(std::uint32_t number) {
   Bytes key;
@@ -19,7 +19,7 @@ inline Bytes key_of(std::uint32_t number) {
   return key;
 }
 
-// It does not compress, so that a test can choose the size of a run.
+// It does not compress, so that a test can choose the size of a table.
 inline Bytes value_of(std::uint32_t number) {
   Bytes value(100);
   std::ranges::generate(
@@ -51,7 +51,8 @@ class HeldWork final : public BackgroundWork {
   void schedule(Job job) override { jobs_.push_back(job); }
   std::uint64_t now_us() override { return 0; }
   void sleep_us(std::uint64_t) override {}
-  void run(std::size_t jobs = SIZE_MAX) {
+  void finish() override { run(SIZE_MAX); }
+  void run(std::size_t jobs) {
     for (; jobs > 0 && !jobs_.empty(); --jobs, jobs_.pop_front())
       jobs_.front().function(jobs_.front().argument);
   }
@@ -75,42 +76,30 @@ class RoomyDisk final : public test::FaultyDisk {
   }
 };
 
-class RunsTest : public ::testing::Test {
+class DerivedStore : public ::testing::Test {
  protected:
-  RunsTest() {
+  DerivedStore() {
     options_.directory = scratch_ / "state";
     options_.disk = &disk_;
     options_.background = &work_;
   }
-  ~RunsTest() override { close(); }
 
   Result<void> open() {
-    close();
+    store_.reset();
     auto opened = open_store(options_);
     if (!opened) return opened.error();
     store_ = std::move(*opened);
     return {};
   }
-  void close() {
-    work_.run();
-    store_.reset();
-  }
 
-  [[nodiscard]] std::string path_of(Writes writes) const {
-    return options_.directory + "/" + file_name(writes);
-  }
-  // But LOCK and VERSION; a run as "1-4".
-  [[nodiscard]] std::string files() {
-    std::vector<std::string> names;
-    EXPECT_EQ(disk_.list(options_.directory, names), 0);
-    std::string text;
-    for (const std::string& name : names) {
-      if (name == "LOCK" || name == "VERSION") continue;
-      const auto writes = writes_of(name);
-      text += (text.empty() ? "" : " ") +
-              (writes ? std::to_string(writes->first) + "-" + std::to_string(writes->last) : name);
+  // The oldest first.
+  [[nodiscard]] std::vector<std::filesystem::path> tables() const {
+    std::vector<std::filesystem::path> found;
+    for (const auto& file : std::filesystem::directory_iterator(options_.directory)) {
+      if (file.path().extension() == ".sst") found.push_back(file.path());
     }
-    return text;
+    std::ranges::sort(found);
+    return found;
   }
 
   test::ScratchDirectory scratch_;
@@ -120,4 +109,4 @@ class RunsTest : public ::testing::Test {
   std::unique_ptr<DiskStorage> store_;
 };
 
-}  // namespace circula::ledger::runs::testing
+}  // namespace circula::ledger::numbered_rows
