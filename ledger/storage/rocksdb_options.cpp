@@ -14,14 +14,16 @@ struct TableTuning {
   std::size_t block_bytes;  // before compression; a look-up decompresses one block
   int zstd_level;
   std::size_t cache_bytes;
+  // Its filters and indexes are read in parts, so that memory does not grow with the store. Look-ups take longer.
+  bool is_partitioned;
 };
 
 // Execution waits for look-ups in state/, and a negative level omits the entropy coding that would slow them. Entries
 // are mostly read in order.
 TableTuning table_tuning_of(Instance instance) {
-  if (instance == Instance::kIndex) return {16 << 10, 1, 16 << 20};
-  if (instance == Instance::kViews) return {8 << 10, 1, 16 << 20};
-  return {4 << 10, -1, 48 << 20};
+  if (instance == Instance::kIndex) return {16 << 10, 1, 16 << 20, true};
+  if (instance == Instance::kViews) return {8 << 10, 1, 16 << 20, true};
+  return {4 << 10, -1, 16 << 20, false};
 }
 
 struct NoLog final : rocksdb::Logger {
@@ -30,7 +32,6 @@ struct NoLog final : rocksdb::Logger {
   void Logv(const char* /*format*/, va_list /*arguments*/) override {}
 };
 
-// Indexes and filters are read in parts, through the cache, so that memory does not grow with the store.
 rocksdb::BlockBasedTableOptions table_options(const TableTuning& tuning) {
   constexpr int kFilterBitsPerKey = 10;  // 1 % false positives
   rocksdb::BlockBasedTableOptions table;
@@ -39,9 +40,8 @@ rocksdb::BlockBasedTableOptions table_options(const TableTuning& tuning) {
   table.block_size = tuning.block_bytes;
   table.block_cache = rocksdb::NewLRUCache(tuning.cache_bytes, /*num_shard_bits=*/2);
   table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(kFilterBitsPerKey));
-  table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
-  table.partition_filters = true;
-  table.cache_index_and_filter_blocks = true;
+  if (tuning.is_partitioned) table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
+  table.partition_filters = table.cache_index_and_filter_blocks = tuning.is_partitioned;
   table.enable_index_compression = false;
   return table;
 }
