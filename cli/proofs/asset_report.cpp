@@ -1,6 +1,7 @@
 #include "cli/proofs/asset_report.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -58,8 +59,11 @@ SubjectKey valuation_key(const ShortId& title, const std::string& holder) {
 
 class AssetReportBuilder {
  public:
-  AssetReportBuilder(AssetReport& report, const ProveSubject& prove)
-      : report_(report), prove_(prove), end_ms_(ledger::ledger_ms(report.year.to)) {}
+  AssetReportBuilder(AssetReport& report, const ProveSubject& prove, BusyMonths busy_months)
+      : report_(report),
+        prove_(prove),
+        busy_months_(busy_months),
+        end_ms_(ledger::ledger_ms(report.year.to)) {}
 
   Result<void> build(const std::set<SubjectKey>& candidates) {
     const std::string income = "income/" + report_.holder + "/";
@@ -108,19 +112,31 @@ class AssetReportBuilder {
 
   // By month, because a year can exceed the size of a bundle.
   Result<void> add_income(const std::string& currency) {
-    Income& sums = income_[currency];
     for (ledger::Seconds from = report_.year.from; from < report_.year.to;) {
       CIRCULA_TRY(const auto month, ledger::parse_period(ledger::month_key(from)));
-      const ledger::AskPeriod period{ledger::ledger_ms(from), ledger::ledger_ms(month.to)};
-      CIRCULA_TRY(const auto rows, effects("income/" + report_.holder + "/" + currency, period));
-      for (const ledger::HistoryRow& row : rows) {
-        const auto booked = effect_as<proto::IncomeBooked>(row).value_or(proto::IncomeBooked());
-        for (const proto::IncomeLine& line : booked.lines()) {
-          sums.by_title[line.product()] += line.amount_minor();
-          sums.total += line.amount_minor();
-        }
-      }
+      CIRCULA_TRY(add_income(currency, {ledger::ledger_ms(from), ledger::ledger_ms(month.to)}));
       from = month.to;
+    }
+    return {};
+  }
+
+  Result<void> add_income(const std::string& currency, const ledger::AskPeriod& period) {
+    const auto rows = effects("income/" + report_.holder + "/" + currency, period);
+    if (!rows) {
+      const std::uint64_t middle = std::midpoint(period.from_ms, period.to_ms);
+      if (rows.error().code != Code::E_LIMIT || busy_months_ != BusyMonths::kSplit ||
+          middle == period.from_ms)
+        return rows.error();
+      CIRCULA_TRY(add_income(currency, {period.from_ms, middle}));
+      return add_income(currency, {middle, period.to_ms});
+    }
+    Income& sums = income_[currency];
+    for (const ledger::HistoryRow& row : *rows) {
+      const auto booked = effect_as<proto::IncomeBooked>(row).value_or(proto::IncomeBooked());
+      for (const proto::IncomeLine& line : booked.lines()) {
+        sums.by_title[line.product()] += line.amount_minor();
+        sums.total += line.amount_minor();
+      }
     }
     return {};
   }
@@ -252,6 +268,7 @@ class AssetReportBuilder {
 
   AssetReport& report_;
   const ProveSubject& prove_;
+  BusyMonths busy_months_;
   std::uint64_t end_ms_;
   std::map<std::string, Income> income_;        // by currency
   std::map<std::string, AssetLines> licences_;  // by title
@@ -260,9 +277,10 @@ class AssetReportBuilder {
 }  // namespace
 
 Result<AssetReport> compute_asset_report(const std::string& holder, const ledger::Period& year,
-                                         const std::set<SubjectKey>& candidates, const ProveSubject& prove) {
+                                         const std::set<SubjectKey>& candidates, const ProveSubject& prove,
+                                         BusyMonths busy_months) {
   AssetReport report{holder, year};
-  CIRCULA_TRY(AssetReportBuilder(report, prove).build(candidates));
+  CIRCULA_TRY(AssetReportBuilder(report, prove, busy_months).build(candidates));
   return report;
 }
 
@@ -304,7 +322,7 @@ Result<AssetReport> asset_report_from(std::span<const ledger::BundleVerdict* con
   };
   const std::string holder =
       first->subject.substr(kIncome.size(), first->subject.rfind('/') - kIncome.size());
-  return compute_asset_report(holder, year, candidates, find);
+  return compute_asset_report(holder, year, candidates, find, BusyMonths::kRefused);
 }
 
 }  // namespace circula::cli

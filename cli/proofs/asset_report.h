@@ -53,10 +53,13 @@ struct AssetReport {
 using ProveSubject = std::function<Result<const ledger::BundleVerdict*>(const ledger::SubjectKey&,
                                                                         const ledger::BundleQuestion&)>;
 
+// For months whose income exceeds a bundle. A document's verifiers expect one bundle for each month.
+enum class BusyMonths : std::uint8_t { kRefused, kSplit };
+
 // `candidates` contains keys of assets, products, licences and income. Irrelevant keys are ignored.
 [[nodiscard]] Result<AssetReport> compute_asset_report(const std::string& holder, const ledger::Period& year,
                                                        const std::set<ledger::SubjectKey>& candidates,
-                                                       const ProveSubject& prove);
+                                                       const ProveSubject& prove, BusyMonths busy_months);
 
 // Most of the subjects that it may request for these candidates, except income.
 [[nodiscard]] std::set<ledger::SubjectKey> asset_report_subjects(

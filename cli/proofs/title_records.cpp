@@ -68,18 +68,24 @@ void add_terms(const json::object& body, StoryEvent& event) {
 }
 
 // A request that the registrar answers later has the terms, and the signatures of the parties.
-Result<void> add_records(HistorySource& source, const ledger::ProvenEntry& entry,
-                         const ledger::ProvenEntry* request, StoryEvent& event) {
+Result<void> add_records(HistorySource& source, const std::map<std::string, std::uint64_t>& requests,
+                         const TitleStory& story, StoryEvent& event) {
+  const ledger::ProvenEntry& entry = story.entries.at(event.entry);
+  json::object body = entry.record ? body_of(*entry.record) : json::object();
+  const auto answered = requests.find(text_at(object_at(body, "answer"), "title_request"));
+  const ledger::ProvenEntry* request =
+      answered == requests.end() ? nullptr : &story.entries.at(answered->second);
   if (request != nullptr && request->record) {
     event.facts["request_record"] = crypto::to_hex(request->record_id.value().view());
     CIRCULA_TRY(add_signers(source, *request->record, event.facts));
+    body = body_of(*request->record);
   }
   if (entry.record) {
     CIRCULA_TRY(const auto author, add_signers(source, *entry.record, event.facts));
     if (std::ranges::count(kDecidedByAuthor, event.kind) > 0) event.facts.emplace("by", author);
   }
   const auto& terms = request != nullptr ? request->record : entry.record;
-  if (terms) add_terms(body_of(*terms), event);
+  if (terms) add_terms(body, event);
   if (entry.record_id && (!terms || !entry.record)) event.facts["undisclosed"] = true;
   return {};
 }
@@ -101,10 +107,7 @@ Result<void> add_private_facts(HistorySource& source, const std::map<std::string
       if (fields.empty()) event.facts["undisclosed"] = true;
     }
     if (std::ranges::count(kSignedEvents, event.kind) == 0) continue;
-    const auto request = requests.find(
-        entry.record ? text_at(object_at(body_of(*entry.record), "answer"), "title_request") : "");
-    CIRCULA_TRY(add_records(source, entry,
-                            request == requests.end() ? nullptr : &story.entries.at(request->second), event));
+    CIRCULA_TRY(add_records(source, requests, story, event));
   }
   return {};
 }

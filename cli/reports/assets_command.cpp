@@ -33,7 +33,8 @@ Result<int> report_assets(Shell& shell, const Arguments& arguments) {
   const auto build = [&]() -> Result<AssetReport> {
     CIRCULA_TRY(const auto candidates, fetch_asset_candidates(client, holder, year));
     proofs.expect(asset_report_subjects(holder, candidates));
-    return compute_asset_report(holder, year, candidates, std::ref(proofs));
+    return compute_asset_report(holder, year, candidates, std::ref(proofs),
+                                format == "html" ? BusyMonths::kRefused : BusyMonths::kSplit);
   };
   CIRCULA_TRY(const auto report, proofs.compute(build));
   if (format == "html") return proofs.print_document(shell, arguments, kAssetReportVersion);

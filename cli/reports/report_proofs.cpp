@@ -48,7 +48,9 @@ Result<const ledger::BundleVerdict*> ReportProofs::operator()(const ledger::Subj
   progress_.tell([this] { return tr("Verifying: {} proofs so far", count_); });
   ++count_;
   if (texts_.size() == kAssetReportProofsMax) return report_too_large();
-  CIRCULA_TRY(auto fetched, fetch(key, question));
+  auto found = fetch(key, question);
+  if (!found && found.error().code == Code::E_LIMIT && is_for_document_) return report_too_large();
+  CIRCULA_TRY(auto fetched, std::move(found));
   if (!is_for_document_ && verdicts_.size() > 1) verdicts_.pop_back();
   const auto& verdict = verdicts_.emplace_back(std::move(fetched.verdict));
   CIRCULA_TRY(verdict.result());

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "cli/documents/document.h"
+#include "cli/proofs/asset_report.h"
 #include "client/files/local_file.h"
 #include "crypto/encoding.h"
 #include "crypto/key_file.h"
@@ -215,6 +216,36 @@ TEST_F(AssetReports, have_their_proofs_from_batches_that_obey_the_rules_of_acces
   for (int n = 0; n < 100; ++n) many += "," + organisation;
   for (const std::string& list : {many, std::string("org"), std::string("none/1"), organisation + ","})
     EXPECT_EQ(get("/v1/proofs?subjects=" + list, "buyer").code(), "E_REQUEST") << list;
+}
+
+// Here a bundle holds one event.
+TEST_F(AssetReports, split_a_month_whose_income_exceeds_a_bundle_except_for_a_document) {
+  for (const char* day : {"2023-12-02", "2023-12-03"}) {
+    go_to(day);
+    (void)sell();
+  }
+  backend.finalise();
+  ledger::BundleVerdict verdict;
+  const ProveSubject prove =
+      [&](const ledger::SubjectKey& key,
+          const ledger::BundleQuestion& question) -> Result<const ledger::BundleVerdict*> {
+    const crypto::Policy policy = ledger::make_policy(chain.genesis());
+    const ledger::StateAnswer state = chain.ledger().prove(key).value();
+    const std::string note = backend.final_checkpoint().note;
+    verdict = ledger::verify_bundle(
+        ledger::make_bundle({state, backend.index(), note, policy}, question).value(), policy);
+    if (key.starts_with("income/") && verdict.facts->answer.size() > 1)
+      return error(Code::E_LIMIT, "too many events");
+    return &verdict;
+  };
+  const auto compute = [&](BusyMonths months) {
+    return compute_asset_report(chain.oid("provider"), ledger::parse_period("2023").value(), {}, prove,
+                                months);
+  };
+  EXPECT_THAT(outline(),
+              HasSubstr("total_income=" +
+                        std::to_string(compute(BusyMonths::kSplit).value().totals.back().amount_minor)));
+  EXPECT_EQ(compute(BusyMonths::kRefused).error().code, Code::E_LIMIT);
 }
 
 TEST_F(AssetReports, refuse_future_years_unknown_formats_and_other_holders) {
