@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "crypto/encoding.h"
 #include "ledger/storage/disk_pace.h"
 #include "ledger/storage/durable_file.h"
 
@@ -46,6 +47,19 @@ struct RocksRandomAccessFile final : rocksdb::RandomAccessFile {
   std::unique_ptr<Inner> file;
 };
 
+// RocksDB 7 aborts if a read fails while it inspects a file for ingestion, so that file is read beforehand.
+struct FileInMemory final : rocksdb::RandomAccessFile {
+  explicit FileInMemory(crypto::Bytes bytes) : content(std::move(bytes)) {}
+
+  rocksdb::Status Read(std::uint64_t offset, std::size_t size, rocksdb::Slice* result,
+                       char* scratch) const override {
+    *result = {scratch, crypto::as_text(content).copy(scratch, size, std::min(offset, content.size()))};
+    return {};
+  }
+
+  crypto::Bytes content;
+};
+
 struct RocksWritableFile final : rocksdb::WritableFile {
   using Inner = leveldb::WritableFile;
   using WritableFile::Append;
@@ -82,7 +96,12 @@ class RocksDbEnv final : public rocksdb::EnvWrapper {
   }
   Status NewRandomAccessFile(Path path, std::unique_ptr<rocksdb::RandomAccessFile>* file,
                              const rocksdb::EnvOptions& /*options*/) override {
-    return open<RocksRandomAccessFile>(&LevelDbEnv::NewRandomAccessFile, path, *file);
+    if (!path.ends_with(kNextTable))
+      return open<RocksRandomAccessFile>(&LevelDbEnv::NewRandomAccessFile, path, *file);
+    auto content = read_file(disk_, path, SIZE_MAX);
+    if (!content) return Status::IOError(content.error().detail.text());
+    *file = std::make_unique<FileInMemory>(std::move(*content));
+    return {};
   }
   // Nothing reads the OPTIONS file, and writing it would be most of the work of opening.
   Status NewWritableFile(Path path, std::unique_ptr<rocksdb::WritableFile>* file,

@@ -11,6 +11,9 @@
 
 namespace circula::ledger {
 
+// The file that is about to be ingested.
+inline constexpr const char* kNextTable = "/next.sst";
+
 // The arguments must outlive it.
 [[nodiscard]] std::unique_ptr<rocksdb::Env> rocksdb_env(LevelDbEnv& files, DiskCalls& disk);
 

@@ -149,7 +149,7 @@ class RocksDatabase {
     constexpr std::uint64_t kPauseUs = 10'000;
     while (is_behind_with_merges()) background_.sleep_us(kPauseUs);
     CIRCULA_TRY(limit_merges(options_.sst_file_manager->GetTotalSize()));
-    const std::string path = store().directory + "/next.sst";
+    const std::string path = store().directory + kNextTable;
     rocksdb::Status status = write_table(options_, path, batch);
     rocksdb::IngestExternalFileOptions how;
     how.move_files = true;

@@ -204,7 +204,7 @@ class Quarantine {
       if (disk_.unlink(oldest) != 0) return disk_error("cannot remove {}", oldest);
     }
     const std::uint64_t number = copies.empty() ? 1 : copies.back().number + 1;
-    const std::string copy = path_ + "/" + prefix_ + name + "." + std::to_string(number);
+    std::string copy = path_ + "/" + prefix_ + name + "." + std::to_string(number);
     if (auto written = write_file_durably(disk_, copy, content); !written) return written.error();
     return copy;
   }

@@ -8,7 +8,7 @@ import shutil
 
 from one_node import connect, eventually, is_ready, one_node, run
 
-ENTRIES = "/v1/entries?first=0&limit=100"  # a scan reads all pages but its first from the disk
+ENTRIES = "/v1/entries?first=0&limit=100"
 
 
 def get(port, path):
@@ -50,18 +50,21 @@ def main():
             eventually("the node is idle", lambda: is_ready(node.port) and is_idle(node))
             eventually("a scrub clears an earlier finding", lambda: not (data / "damage/chain").exists())
             eventually("the index is on disk", lambda: list(data.glob("index/0*.sst")))
-            intact = get(node.port, ENTRIES)
-            assert intact[0] == 200 and error_count(node, "index") == 0
+            entries = json.loads(get(node.port, ENTRIES)[1])["entries"]
+            assert error_count(node, "index") == 0
 
+        with node.running():  # again, because the cache would hide the damage
+            eventually("the node is idle", lambda: is_ready(node.port) and is_idle(node))
             for path in data.glob("index/0*.sst"):
                 with open(path, "r+b") as file:
                     file.write(b"x" * path.stat().st_size)
 
             def is_rebuilt():
                 response = get(node.port, ENTRIES)
-                assert response == intact or response[0] in (0, 503), response
+                is_intact = response[0] == 200 and json.loads(response[1])["entries"] == entries
+                assert is_intact or response[0] in (0, 503), response
                 assert node.directory.name not in response[1], response
-                return response == intact and len(node.said("node_ready")) == 2
+                return is_intact and len(node.said("node_ready")) == 3
 
             eventually("the same process rebuilds the index", is_rebuilt)
             eventually("the damage is a finding", lambda: has_finding(node, "store_rebuilt"))

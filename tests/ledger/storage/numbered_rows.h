@@ -66,6 +66,16 @@ class RoomyDisk final : public test::FaultyDisk {
   std::uint64_t free = std::uint64_t{1} << 40;
   std::vector<std::uint64_t> cut_to;  // sizes
 
+  int good_reads = -1;  // before one fails; below 0: all
+
+  ssize_t pread(int descriptor, void* data, std::size_t size, std::uint64_t offset) override {
+    if (good_reads < 0 || good_reads-- > 0) return FaultyDisk::pread(descriptor, data, size, offset);
+    errno = EIO;
+    return -1;
+  }
+  // Nothing here loses power, so a sync matters only when it can fail.
+  int fsync(int descriptor) override { return fault ? FaultyDisk::fsync(descriptor) : 0; }
+  int fdatasync(int descriptor) override { return fault ? FaultyDisk::fdatasync(descriptor) : 0; }
   int ftruncate(int descriptor, std::uint64_t size) override {
     cut_to.push_back(size);
     return FaultyDisk::ftruncate(descriptor, size);

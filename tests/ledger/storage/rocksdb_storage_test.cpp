@@ -1,4 +1,5 @@
 // When tables are merged, and what becomes of a merge that is disturbed.
+#include "crypto/try.h"
 #include "tests/ledger/storage/numbered_rows.h"
 
 namespace circula::ledger::numbered_rows {
@@ -90,6 +91,38 @@ TEST_F(Merged, damage_gets_no_new_checksum_and_stops_the_store) {
   EXPECT_EQ(told, std::vector{Code::E_STORAGE_CORRUPT});
   EXPECT_EQ(store_->write(numbered(0, 1)).error().code, Code::E_STORAGE_CORRUPT);
   EXPECT_EQ(open().error().code, Code::E_STORAGE_CORRUPT);
+}
+
+// Of opening, a write, the merge that follows, and a scan.
+TEST_F(Merged, a_read_that_fails_is_no_corruption_and_loses_nothing) {
+  for (const Instance instance : {Instance::kState, Instance::kViews}) {
+    options_.instance = instance;
+    options_.directory = scratch_ / std::to_string(std::to_underlying(instance));
+    ASSERT_TRUE(open());
+    rows_ = 0;
+    write_tables(kTablesOfAMerge - 1, 1);
+    store_.reset();
+    const std::string intact = options_.directory + "-intact";
+    std::filesystem::rename(options_.directory, intact);
+    for (int good_reads = 0; std::exchange(disk_.good_reads, good_reads) < 0; ++good_reads) {
+      SCOPED_TRACE(good_reads);
+      std::filesystem::remove_all(options_.directory);
+      std::filesystem::copy(intact, options_.directory);
+      const auto counted = [&]() -> Result<std::uint32_t> {
+        CIRCULA_TRY(open());
+        CIRCULA_TRY(store_->write(numbered(rows_, rows_ + 200)));
+        work_.finish();
+        return count_rows(*store_);
+      }();
+      EXPECT_TRUE(counted ? *counted == rows_ + 200 : counted.error().code == Code::E_STORAGE_FAILED);
+      const int left = std::exchange(disk_.good_reads, -1);
+      ASSERT_TRUE(open());
+      EXPECT_EQ(count_rows(*store_).value() % 200, rows_);
+      store_.reset();
+      disk_.good_reads = left;
+    }
+    disk_.good_reads = -1;
+  }
 }
 
 // Of two writes and the merge between them.
