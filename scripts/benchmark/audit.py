@@ -1,29 +1,16 @@
-"""Times `circula audit` against release 0.4.0, on a chain that both can read."""
+"""Times `circula audit`."""
 import json
-import lzma
 import os
 import statistics
 import subprocess
 import time
-from pathlib import Path
 from typing import NamedTuple
-
-RELEASED = Path("../shared/released/812d8a4/circula.xz")
 
 
 class Audit(NamedTuple):
     records_per_second: float
     cores: float
     peak_mib: float
-
-
-def released_binary(place: str) -> str | None:
-    if not RELEASED.exists():
-        return None
-    binary = Path(place, "circula-0.4.0")
-    binary.write_bytes(lzma.decompress(RELEASED.read_bytes()))
-    binary.chmod(0o700)
-    return str(binary)
 
 
 def run(binary: str, node_directory: str) -> Audit:
@@ -40,9 +27,7 @@ def run(binary: str, node_directory: str) -> Audit:
     return Audit(json.loads(report)["records"] / took, (usage.ru_utime + usage.ru_stime) / took, usage.ru_maxrss / 1024)
 
 
-def table(runs: dict[str, list[Audit]]) -> str:
-    text = "| Audit | Records/s | Cores used | Peak memory, MiB |\n|---|---|---|---|\n"
-    for name, audits in runs.items():
-        rate, cores, peak = map(statistics.median, zip(*audits))
-        text += f"| {name} | {rate:,.0f} | {cores:.1f} | {peak:,.0f} |\n"
-    return text
+def table(audits: list[Audit]) -> str:
+    rate, cores, peak = map(statistics.median, zip(*audits))
+    heading = "| Audit, records/s | Cores used | Peak memory, MiB |\n|--:|--:|--:|\n"
+    return f"{heading}| {rate:,.0f} | {cores:.1f} | {peak:,.0f} |\n"

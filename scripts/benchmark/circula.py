@@ -28,17 +28,15 @@ def grow(place, records, *options):
 
 
 class Circula:
-    def __init__(self, place, views=True, program=CIRCULA):
-        """`views`: whether the voters have them. `program` runs the nodes; the load always comes from this commit."""
-        self.program = program
+    def __init__(self, place, views=True):
+        """`views`: whether the voters have them."""
         self.place = place
         self.views = views
 
     def _run(self, *words):
         # Contexts of whoever calls this stay as they are.
         home = {**os.environ, "CIRCULA_HOME": f"{self.place}/homes/bench"}
-        program = CIRCULA if words[0] == "bench" else self.program
-        done = subprocess.run([program, *words, "--dir", self.place, "--json", "--quiet"], env=home,
+        done = subprocess.run([CIRCULA, *words, "--dir", self.place, "--json", "--quiet"], env=home,
                               stdout=subprocess.PIPE, check=True)
         return json.loads(done.stdout)
 

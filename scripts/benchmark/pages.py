@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 WRITES_PER_SECOND = 100
 RUNS = 5
 PATIENCE_S = 1800
-PLAIN, LARGE, RELEASED = "Plain demo", "Enlarged demo", "Enlarged demo of 0.4.0"
+PLAIN, LARGE = "Plain demo", "Enlarged demo"
 
 
 class Page(NamedTuple):
@@ -109,7 +109,7 @@ def table(times: dict[str, dict[str, list[float]]]) -> str:
     medians = {ledger: {page: statistics.median(ms) for page, ms in own.items()} for ledger, own in times.items()}
     for own in medians.values():
         own["Median of the pages"] = statistics.median(own[page.name] for page in PAGES)
-    rows = [["Median, ms", *medians, "Enlarged / plain"], ["---"] * (len(medians) + 2)]
+    rows = [["Page, median ms", *medians, "Enlarged / plain"], ["---"] * (len(medians) + 2)]
     for page, large in medians[LARGE].items():
         cells = (f"{own[page]:,.0f}" for own in medians.values())
         rows.append([page, *cells, f"{large / medians[PLAIN][page]:.2f}"])

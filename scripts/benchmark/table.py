@@ -1,8 +1,8 @@
 """The tables of docs/operations/performance.md, out of the answers of all rounds."""
+import re
 import statistics
 
-SYSTEMS = ("etcd", "new", "default", "grown")
-RELEASED = "-0.4.0"  # ends the names of the same systems on that release
+SYSTEMS = ("etcd", "new", "grown", "bare")
 
 
 def number(value):
@@ -34,8 +34,8 @@ def row(name, series):
 def table(ways, rounds, records, etcd_version):
     """`rounds`: for each a dictionary from (system, way) to an answer, from (system, "memory") to bytes, and from
     (ledger, "trade") to records a second."""
-    heads = [f"Median of {len(rounds)} rounds", f"etcd {etcd_version}", "New ledger", "New, with views", f"{records:,} records"]
-    text = f"| {' | '.join(heads)} |\n{'|---' * len(heads)}|\n"
+    heads = [f"Median of {len(rounds)} rounds", f"etcd {etcd_version}", "New ledger", f"{records:,} records", "New, without views"]
+    text = f"| {' | '.join(heads)} |\n|---{'|--:' * len(SYSTEMS)}|\n"
     for way in ways:
         for name, read in figures(way):
             text += row(name, {system: [read(answers[system, way]) for answers in rounds] for system in SYSTEMS})
@@ -45,30 +45,23 @@ def table(ways, rounds, records, etcd_version):
     return text + row("Memory per node, MiB", memory)
 
 
-def ratios(ways, rounds, trade_with_views, audits, records):
-    """`ways`: of separate records, and of batches. `trade_with_views`: by suffix, pairs of rates on the large and on a new
-    ledger. `audits`: the runs of this commit, then those of 0.4.0 if there are any."""
-    def against_etcd(way, suffix):
-        return [[(answers[system + suffix, way]["records_per_second"], answers["etcd", way]["records_per_second"])
-                 for answers in rounds] for system in ("new", "default")]
+def ratios(ways, rounds, records):
+    """`ways`: of separate records, and of batches."""
+    def rates(system, way):
+        return [answers[system, way]["records_per_second"] for answers in rounds]
 
-    def cells_of(suffix):
-        """For each row and column, the rounds' pairs of rates."""
-        trade = [(answers[f"grown{suffix}", "trade"], answers[f"new{suffix}", "trade"]) for answers in rounds]
-        return [*(against_etcd(way, suffix) for way in ways), [trade, trade_with_views[suffix]]]
+    names = ("Separately signed records / etcd's puts", "Envelopes of 100 / etcd's transactions of 100")
+    rows = [(name, ratio_with_range(rates("new", way), rates("etcd", way))) for name, way in zip(names, ways)]
+    trading = ([answers[system, "trade"] for answers in rounds] for system in ("grown", "new"))
+    rows.append((f"Trading at {records:,} records / on a new ledger", ratio_with_range(*trading)))
+    return "| Throughput ratio | Median and range |\n|---|---|\n" + "".join(f"| {' | '.join(row)} |\n" for row in rows)
 
-    names = ("Separately signed records / etcd's puts", "Envelopes of 100 / etcd's transactions of 100",
-             f"Trading at {records:,} records / on a new ledger")
-    rows = []
-    for at, cells in enumerate(cells_of("")):
-        rows.append((names[at], *(ratio_with_range(*zip(*pairs)) for pairs in cells)))
-        if RELEASED in trade_with_views:
-            both = ([[upper / lower for upper, lower in pairs] for pairs in column] for column in zip(cells, cells_of(RELEASED)[at]))
-            rows.append(("That ratio / 0.4.0's", *(ratio_with_range(*column) for column in both)))
-    if RELEASED in trade_with_views:
-        on_new = ([[new for _, new in pairs] for pairs in column] for column in zip(cells_of("")[-1], cells_of(RELEASED)[-1]))
-        rows.append(("Trading on a new ledger / on 0.4.0's", *(ratio_with_range(*column) for column in on_new)))
-    if len(audits) == 2:
-        rates = ([run.records_per_second for run in runs] for runs in audits)
-        rows.append(("Audit / the audit of 0.4.0", ratio_with_range(*rates), "the same"))
-    return "| Throughput ratio | Voters without views | Default |\n|---|---|---|\n" + "".join(f"| {' | '.join(row)} |\n" for row in rows)
+
+def with_parts(page: str, parts: list[str]) -> str:
+    """Each part replaces the one paragraph or table of the page that begins with the same word."""
+    paragraphs = page.removesuffix("\n").split("\n\n")
+    for part in parts:
+        beginning = re.split(r"(?<=\w)\W", part)[0]
+        (at,) = (at for at, paragraph in enumerate(paragraphs) if paragraph.startswith(beginning))
+        paragraphs[at] = part.removesuffix("\n")
+    return "\n\n".join(paragraphs) + "\n"

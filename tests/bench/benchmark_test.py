@@ -5,7 +5,7 @@ import sys
 import unittest
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../scripts"))
-from benchmark import audit, large, plot, table  # noqa: E402  pylint: disable=wrong-import-position
+from benchmark import large, plot, table  # noqa: E402  pylint: disable=wrong-import-position
 from benchmark.instructions import compare  # noqa: E402  pylint: disable=wrong-import-position
 
 Way = collections.namedtuple("Way", "name clients batch")
@@ -22,27 +22,23 @@ class Table(unittest.TestCase):
         rounds = []
         for etcd, new, grown in ((100, 50, 40), (1_000, 300, 300), (500, 200, 100)):
             rounds.append({("etcd", way): answer(etcd, 1_500), ("new", way): answer(new, 3_000),
-                           ("default", way): answer(new / 2, 4_000), ("default", "trade"): 8 * new,
+                           ("bare", way): answer(2 * new, 2_000), ("bare", "trade"): 12 * new,
                            ("grown", way): answer(grown, 3_000), ("new", "trade"): 10 * new, ("grown", "trade"): 5 * new,
                            **{(name, "memory"): 64 * 2**20 for name in table.SYSTEMS}})
         rows = table.table([way], rounds, 1_000_000, "3.4").splitlines()
-        self.assertEqual(rows[2], "| One client: records/s | 500 | 200 | 100 | 100 |")
-        self.assertEqual(rows[3], "| One client: p50 latency, ms | 1.5 | 3.0 | 4.0 | 3.0 |")
-        self.assertEqual(rows[-2], "| Trading, one client, batches of 100: records/s |  | 2,000 | 1,600 | 1,000 |")
+        self.assertEqual(rows[2], "| One client: records/s | 500 | 200 | 100 | 400 |")
+        self.assertEqual(rows[3], "| One client: p50 latency, ms | 1.5 | 3.0 | 3.0 | 2.0 |")
+        self.assertEqual(rows[-2], "| Trading, one client, batches of 100: records/s |  | 2,000 | 1,000 | 2,400 |")
         self.assertEqual(rows[-1], "| Memory per node, MiB | 64 | 64 | 64 | 64 |")
-        audits = [[audit.Audit(300, 2, 1)], [audit.Audit(200, 1, 1)]]
-        rows = table.ratios([way, way], rounds, {"": [(3, 4)]}, audits, 1_000_000).splitlines()
-        self.assertEqual([row.split("|")[2:4] for row in rows[3:]], [[" 0.40 (0.30 to 0.50) ", " 0.20 (0.15 to 0.25) "],
-                                                                     [" 0.50 (0.50 to 0.50) ", " 0.75 (0.75 to 0.75) "],
-                                                                     [" 1.50 (1.50 to 1.50) ", " the same "]])
-        for answers in rounds:
-            for system in "new", "default", "grown":
-                answers[system + table.RELEASED, way] = answers["new", way]
-                answers[system + table.RELEASED, "trade"] = 100
-        rows = table.ratios([way, way], rounds, {"": [(3, 4)], table.RELEASED: [(1, 2)]}, audits, 1_000_000).splitlines()
-        self.assertEqual(rows[3], "| That ratio / 0.4.0's | 1.00 (1.00 to 1.00) | 0.50 (0.50 to 0.50) |")
-        self.assertEqual(rows[7], "| That ratio / 0.4.0's | 0.50 (0.50 to 0.50) | 1.50 (1.50 to 1.50) |")
-        self.assertEqual(rows[8], "| Trading on a new ledger / on 0.4.0's | 20.00 (5.00 to 30.00) | 2.00 (2.00 to 2.00) |")
+        rows = table.ratios([way, way], rounds, 1_000_000).splitlines()
+        self.assertEqual([row.split(" | ")[1] for row in rows[3:]], ["0.40 (0.30 to 0.50) |", "0.50 (0.50 to 0.50) |"])
+
+    def test_replaces_only_the_measured_parts_of_the_page(self):
+        page = "# Title\n\nCommit a:\n\n| Audit, old |\n|---|\n\nText\n\n| Bytes | 1 |\n"
+        self.assertEqual(table.with_parts(page, ["| Bytes | 2 |\n", "Commit b:\n", "| Audit |\n"]),
+                         "# Title\n\nCommit b:\n\n| Audit |\n\nText\n\n| Bytes | 2 |\n")
+        with self.assertRaises(ValueError):
+            table.with_parts(page, ["| Page |\n"])
 
 
 class Large(unittest.TestCase):

@@ -1,4 +1,4 @@
-// circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1|2|3|4] [--deposits] [--deals] [--demo]
+// circula-grow DIR [RECORDS=1000000] [--state-only] [--deposits] [--deals] [--demo]
 //
 // Founds three voters in DIR, as `circula up` does, and gives them RECORDS records of the mix in trade_mix.h,
 // ordered and executed in this process. `circula up --dir DIR` starts the nodes. Every 50,000 records a line says
@@ -7,7 +7,6 @@
 // that the stores wrote a record, and the memory of the process.
 //
 // --state-only leaves out signatures and chain/: for looking at execution alone. No node starts from that.
-// --rules-1 to --rules-4 found the chain with these older rules.
 // --demo appends the records to the stopped demo in DIR, which advances its clock by the notice period.
 // --deposits makes all records deposits into the account of "buyer" at "exchange-a": for a long statement.
 // --deals spreads reported deals over the next 360 days, and writes only the first node's directory: for audits.
@@ -36,7 +35,6 @@ struct Plan {
   std::string directory;
   std::uint64_t records = 1'000'000;
   bool state_only = false;
-  std::uint64_t rules = ledger::kNewestRules;
   bool extends_demo = false;
   bool deposits = false;
   bool deals = false;
@@ -118,7 +116,7 @@ void run(const Plan& plan) {
   cli::ClusterPlan voters;
   voters.voters = 3;
   voters.learners = 0;
-  voters.rules = plan.rules;
+  voters.rules = ledger::kNewestRules;
   const cli::Cluster cluster =
       (plan.extends_demo ? cli::read_cluster(directory) : cli::found_cluster(directory, voters, silent))
           .value();
@@ -155,8 +153,6 @@ bool read_plan(int count, char** words, Plan& plan) {
     const std::string_view word = words[at];
     if (word == "--state-only") {
       plan.state_only = true;
-    } else if (word == "--rules-1" || word == "--rules-2" || word == "--rules-3" || word == "--rules-4") {
-      plan.rules = static_cast<std::uint64_t>(word.back() - '0');
     } else if (word == "--demo") {
       plan.extends_demo = true;
     } else if (word == "--deposits") {
@@ -179,10 +175,8 @@ bool read_plan(int count, char** words, Plan& plan) {
 int main(int count, char** words) {
   circula::bench::Plan plan;
   if (!circula::bench::read_plan(count, words, plan)) {
-    std::fputs(
-        "usage: circula-grow DIR [RECORDS=1000000] [--state-only] [--rules-1|2|3|4] [--deposits] "
-        "[--deals] [--demo]\n",
-        stderr);
+    std::fputs("usage: circula-grow DIR [RECORDS=1000000] [--state-only] [--deposits] [--deals] [--demo]\n",
+               stderr);
     return 2;
   }
   try {

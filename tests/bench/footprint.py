@@ -53,13 +53,13 @@ class Market:
     def stop(self) -> None:
         self.run("provider", "down", "--dir", str(self.place))
 
-    def offer(self) -> tuple[bytes, bytes]:
+    def offer(self, title: str) -> tuple[bytes, bytes]:
         """The ids of the asset and the listing."""
         file = self.place / "goods.csv"
         file.write_bytes(os.urandom(16).hex().encode())
         terms = "--price 10.00 --share @vendor-b=30% --buy-now --exchange @exchange-a"
         said = self.run(
-            "provider", "sell", str(file), "--title", "Goods", *terms.split(), "--with", "registrar,exchange-a,vendor-b"
+            "provider", "sell", str(file), "--title", title, *terms.split(), "--with", "registrar,exchange-a,vendor-b"
         )
         ids = (re.findall(rf"\b{prefix}-\w{{26}}", said)[-1] for prefix in ("as", "ls"))
         asset, listing = (
@@ -96,14 +96,14 @@ class Market:
 
     def transfers(self) -> Callable[[int], object]:
         """Each sells a millionth of the right to operate."""
-        asset, _ = self.offer()
+        asset, _ = self.offer("Shares")
         parties = field(3, self.seller.oid.encode()) + field(4, field(1, self.buyer.oid.encode()) + field(2, 1))
         body = field(1, field(1, asset) + field(2, 3) + parties + field(5, 1) + field(7, 1_00) + field(8, b"CNY"))
         return lambda count: self.submit([self.seller, self.buyer, self.registrar], RIGHTS, [body] * count)
 
     def sales(self) -> Callable[[int], object]:
         """Each is 5 records: the purchase, the start and the end of its delivery, its acceptance and its settlement."""
-        _, listing = self.offer()
+        _, listing = self.offer("Goods")
         deposit = f"@buyer --exchange @exchange-a --amount 9000000.00 --reference {listing.hex()[:12]}"
         self.run("bank", "submit", "funds-in", *deposit.split(), "--value-date", time.strftime("%Y-%m-%d"))
         terms = field(2, 1) + field(3, 1) + field(4, 1) + field(5, b"research") + field(6, PRICE_MINOR)

@@ -47,7 +47,13 @@ def decodings(body):
 
 
 def targets(auditor, words=()):
-    """`words` are searched for. Fails for a route whose parameters it cannot fill in, so no new route escapes."""
+    assert not auditor.json("/v1/changes?limit=10000")["more"]
+    return [target for found in targets_by_route(auditor, words, rows).values() for target in found]
+
+
+def targets_by_route(auditor, words, rows):
+    """`words` are searched for, and `rows` supplies the ids. Fails for a route whose parameters it cannot fill in, so
+    no new route escapes."""
     paths = auditor.json("/v1/openapi.json")["paths"]
     kinds = [path.split("/")[3] for path in paths if path.startswith("/v1/subjects/")]
     keys = {
@@ -101,20 +107,19 @@ def targets(auditor, words=()):
         "/v1/reports/unsettled": [f"payee={oid}" for oid in oids],
         "/v1/reports/assets": [f"holder={oid}&before=2030-01-01" for oid in oids],
     }
-    assert not auditor.json("/v1/changes?limit=10000")["more"]
-    found = []
+    found = {}
     for path, methods in paths.items():
         if "get" not in methods or methods["get"]["x-visibility"] == "operator":
             continue
         if match := re.fullmatch(r"(/v1/(subjects|history|proofs|lines|movements))/(\w+)/{id}", path):
             variants = ["", "?history=1"] if match[2] == "proofs" else [""]
-            found += [f"{match[1]}/{quote(key, '/@')}{query}" for key in keys[match[3]] for query in variants]
+            found[path] = [f"{match[1]}/{quote(key, '/@')}{query}" for key in keys[match[3]] for query in variants]
         elif match := re.search(r"{(\w+)}", path):
-            found += [path.replace(match[0], str(value)) for value in in_path[match[1]]]
+            found[path] = [path.replace(match[0], str(value)) for value in in_path[match[1]]]
         elif any(parameter["required"] for parameter in methods["get"]["parameters"]):
-            found += [f"{path}?{query}" for query in queries[path]]
+            found[path] = [f"{path}?{query}" for query in queries[path]]
         else:
-            found += [path] + [f"{path}?{query}" for query in queries.get(path, [])]
+            found[path] = [path] + [f"{path}?{query}" for query in queries.get(path, [])]
     return found
 
 
