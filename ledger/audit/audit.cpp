@@ -377,7 +377,7 @@ class ChainAudit {
     }
   }
 
-  // REQUIRES: the ledger is flushed, because a rule may scan the stored state.
+  // REQUIRES: the ledger is flushed.
   Result<AuditReport> finish() {
     const Position& here = ledger_->position();
     checkpoints_->finish(here);

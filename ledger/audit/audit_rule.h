@@ -118,7 +118,7 @@ class AuditRule {
  public:
   virtual ~AuditRule() = default;
   virtual void entry(const AuditedEntry& entry, AuditFindings& findings) = 0;
-  // After the last block; the ledger is the re-executed one.
+  // After the last block; the ledger is the re-executed one. REQUIRES: it is flushed, because a rule may scan state/.
   virtual void finish(const Ledger& ledger, AuditFindings& findings) = 0;
   // What entry() has learned, for an audit that goes on from here. Whatever grows with the number of titles or deals
   // belongs in an AuditTable.

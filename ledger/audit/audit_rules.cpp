@@ -6,6 +6,7 @@
 #include "crypto/encoding.h"
 #include "crypto/hash.h"
 #include "crypto/state_tree.h"
+#include "crypto/try.h"
 #include "ledger/audit/audit_approvals.h"
 #include "ledger/audit/audit_assessors.h"
 #include "ledger/audit/audit_bills.h"
@@ -23,6 +24,7 @@
 #include "ledger/audit/audit_seizures.h"
 #include "ledger/audit/audit_sharing.h"
 #include "ledger/audit/audit_table.h"
+#include "ledger/state/state_rows.h"
 
 namespace circula::ledger {
 namespace {
@@ -79,30 +81,40 @@ class RebuiltHistories final : public AuditRule {
     }
   }
 
+  // The histories and the state are sorted differently, and looking each subject up would take longer as the state
+  // grows. So both are read in their own order, and compared as sets.
   void finish(const Ledger& ledger, AuditFindings& findings) override {
     const std::uint64_t height = ledger.position().height;
-    AuditTable<Digest, Digest> leaves;
+    HistorySet rebuilt{ledger.position().log.root()}, stored = rebuilt;
     histories_.each([&](const SubjectKey& key, const crypto::CompactRange& history) {
-      const auto subject = ledger.subject(key);
-      if (!subject || !*subject) {
-        findings.add("I38", height, fmt::format("{} has a history but is missing from the state", key));
-        return;
-      }
-      if ((*subject)->count() != history.size() || (*subject)->history.root() != history.root()) {
-        findings.add("I38", height, fmt::format("the state commits to a different history of {}", key));
-      }
-      leaves.insert(crypto::sha256(key), crypto::sha256((*subject)->value()));
-      leaves.spill(histories_.store());
+      rebuilt.add(crypto::sha256(key), history);
     });
-    if (state_root_of(leaves) != ledger.state_root()) {
+    const auto root = read_state(ledger, stored);
+    if (!root) throw StorageFault{root.error()};
+    const std::uint64_t missing = rebuilt == stored ? 0 : report_differences(ledger, findings);
+    if (*root != ledger.state_root() || stored.count != rebuilt.count - missing)
       findings.add("I38", height, "the state root does not match the subjects that have a history");
-    }
   }
   void remember(AuditMemory& memory) override { memory(histories_); }
 
  private:
-  // Builds one part of the tree at a time.
-  static Digest state_root_of(AuditTable<Digest, Digest>& leaves) {
+  // A hash that ignores the order of its items. The salt commits to both sides, so nobody can choose items that cancel.
+  struct HistorySet {
+    Digest salt;
+    Digest sum{};
+    std::uint64_t count = 0;
+
+    void add(const Digest& key_hash, const crypto::CompactRange& history) {
+      const Digest item =
+          crypto::Sha256().update(salt.view()).update(key_hash.view()).update(history.serialise()).finish();
+      std::ranges::transform(sum, item, sum.data(), std::bit_xor());
+      ++count;
+    }
+    bool operator==(const HistorySet&) const = default;
+  };
+
+  // Returns the root of the stored subjects. It builds one part of the tree at a time.
+  static Result<Digest> read_state(const Ledger& ledger, HistorySet& histories) {
     using crypto::StateTree;
     std::vector<crypto::StatePartHead> heads(StateTree::kParts);
     std::size_t number = 0;
@@ -111,13 +123,36 @@ class RebuiltHistories final : public AuditRule {
       const crypto::StatePart part(std::exchange(rows, {}));
       heads[number] = {static_cast<std::uint32_t>(part.size()), part.node().hash};
     };
-    leaves.each([&](const Digest& key_hash, const Digest& value_hash) {
+    const auto add = [&](ByteView key, ByteView value) {
+      const auto row = decode_subject_row(value);
+      if (!row) return true;
+      const Digest key_hash = Digest::from(key.subspan(1));
       if (StateTree::part_of(key_hash) != number) close_part();
       number = StateTree::part_of(key_hash);
-      rows.push_back({key_hash, value_hash});
-    });
+      rows.push_back({key_hash, crypto::sha256(row->value)});
+      histories.add(key_hash, row->subject.history);
+      return true;
+    };
+    CIRCULA_TRY(const auto state, ledger.state_rows());
+    CIRCULA_TRY(state->scan(KeyRange::prefix(row_tag(kSubjectRows)), Direction::kForward, add));
     close_part();
     return StateTree(heads).root();
+  }
+
+  // Returns the number of subjects that the state lacks.
+  std::uint64_t report_differences(const Ledger& ledger, AuditFindings& findings) {
+    const std::uint64_t height = ledger.position().height;
+    std::uint64_t missing = 0;
+    histories_.each([&](const SubjectKey& key, const crypto::CompactRange& history) {
+      const auto subject = ledger.subject(key);
+      if (!subject || !*subject) {
+        ++missing;
+        findings.add("I38", height, fmt::format("{} has a history but is missing from the state", key));
+      } else if ((*subject)->count() != history.size() || (*subject)->history.root() != history.root()) {
+        findings.add("I38", height, fmt::format("the state commits to a different history of {}", key));
+      }
+    });
+    return missing;
   }
 
   static std::pair<std::size_t, Digest> committed(const Entry& entry) {

@@ -64,8 +64,6 @@ class AuditTable {
     store_->scan(id_, [&](ByteView key, ByteView value) { visit(decode<Key>(key), decode<Value>(value)); });
   }
 
-  // Null until the table has spilled.
-  [[nodiscard]] TableStore* store() const { return store_; }
   // Empties the memory if it holds more rows than `store` allows. Does nothing if `store` is null.
   void spill(TableStore* store) {
     if (store == nullptr || slots_.size() <= store->rows_in_memory()) return;

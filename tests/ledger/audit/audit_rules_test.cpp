@@ -38,6 +38,31 @@ TEST(AuditRules, find_a_gap_in_versions_and_effects_that_the_entry_does_not_comm
   EXPECT_TRUE(has("I38", "state root"));
 }
 
+TEST(AuditRules, find_one_history_that_differs_from_the_state) {
+  TestChain chain;
+  ASSERT_TRUE(chain.ledger().flush());
+  const auto findings_at_the_end = [&](std::string_view altered) {
+    const auto rules = audit_rules();
+    AuditRule& histories = *rules[1];
+    AuditFindings earlier, findings;
+    EXPECT_TRUE(chain.ledger().index().entries(0, [&](std::uint64_t index, const proto::IndexedEntry& row) {
+      std::vector<AppliedEffect> effects;
+      for (const proto::IndexedEffect& effect : row.effects()) {
+        effects.push_back({effect.subject(), Bytes(std::from_range, crypto::as_bytes(effect.effect()))});
+        if (effect.subject() == altered) effects.back().bytes.back() ^= 1U;
+      }
+      histories.entry({index, 0, 0, RecordEntry{}, nullptr, {}, effects}, earlier);
+      return true;
+    }));
+    histories.finish(chain.ledger(), findings);
+    return findings.kept();
+  };
+  EXPECT_TRUE(findings_at_the_end("").empty());
+  const auto found = findings_at_the_end("config/voters");
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found.front().text, "the state commits to a different history of config/voters");
+}
+
 TEST(AuditRules, find_shares_that_come_from_nowhere) {
   proto::RightOpened opened;
   proto::Holder& whole = *opened.add_holders();
