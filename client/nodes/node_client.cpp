@@ -197,16 +197,31 @@ Result<void> NodeClient::connect() {
       return !is_ready_node(own) && std::ranges::any_of(urls, is_better);
     };
   CIRCULA_TRY(auto made, node::HttpClient::make(std::move(options)));
-  http_.emplace(std::move(made));
+  http_ = std::make_shared<node::HttpClient>(std::move(made));
   return {};
+}
+
+node::HttpHeaders NodeClient::session_headers() const {
+  const std::string token = operator_token_.value_or(sessions_[current_].token);
+  return token.empty() ? node::HttpHeaders() : node::HttpHeaders{{"Authorization", "Bearer " + token}};
+}
+
+void NodeClient::read_ahead(const std::string& target) {
+  ahead_.reset();
+  if (!http_) return;
+  Ahead& ahead = ahead_.emplace(with_required_witnesses(*context_, target), session_headers());
+  ahead.reply = std::async(std::launch::async, [http = http_, path = ahead.target, headers = ahead.headers] {
+    return http->get(path, headers);
+  });
 }
 
 Result<node::HttpReply> NodeClient::send(const Request& request) {
   CIRCULA_TRY(connect());
-  node::HttpHeaders headers;
-  if (const std::string token = operator_token_.value_or(sessions_[current_].token); !token.empty())
-    headers["Authorization"] = "Bearer " + token;
+  node::HttpHeaders headers = session_headers();
   if (request.freshness == Freshness::kLatest) headers["Ledger-Min-Seq"] = "latest";
+  if (ahead_ && ahead_->target == request.target && ahead_->headers == headers)
+    return std::exchange(ahead_, std::nullopt)->reply.get();
+  if (ahead_) ahead_->reply.wait();
   if (request.method == "GET") return http_->get(request.target, headers);
   return http_->post(request.target,
                      request.body.starts_with('{') ? "application/json" : "application/octet-stream",
@@ -259,6 +274,7 @@ Result<node::HttpReply> NodeClient::send_confirmed(Request request) {
 }
 
 void NodeClient::next_node() {
+  ahead_.reset();
   http_.reset();
   confirmed_until_ms_ = 0;
   current_ = (current_ + 1) % urls_.size();
@@ -386,6 +402,7 @@ Result<void> NodeClient::open_session_with(const StoredKey& stored) {
 
 Result<std::string> NodeClient::get_text(const std::string& target, Freshness freshness) {
   const std::string requested = with_required_witnesses(*context_, target);
+  if (ahead_ && ahead_->target == requested) freshness = Freshness::kAny;
   CIRCULA_TRY(auto reply, ask({"GET", requested, {}, freshness}));
   if (reply.status == 200) return std::move(reply.body);
   Error problem = error_of_problem(reply.status, reply.body);

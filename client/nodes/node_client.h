@@ -8,6 +8,7 @@
 #pragma once
 
 #include <boost/json/fwd.hpp>
+#include <future>
 #include <memory>
 #include <optional>
 #include <string>
@@ -52,6 +53,9 @@ class NodeClient {
                                              Freshness freshness = Freshness::kCurrent);
   [[nodiscard]] Result<boost::json::object> post_bytes(const std::string& target, crypto::ByteView body,
                                                        Freshness freshness = Freshness::kCurrent);
+  // Sends the request of a later get_text() now, so that the node works while the caller does. That call may then get
+  // an older answer, so use it only for what never changes.
+  void read_ahead(const std::string& target);
   // All pages of a list: the items of `list` of each, following `next`.
   [[nodiscard]] Result<void> each_page(const std::string& target, std::string_view list,
                                        const std::function<Result<void>(boost::json::array)>& visit);
@@ -79,6 +83,7 @@ class NodeClient {
   [[nodiscard]] Result<node::HttpReply> send_confirmed(Request request);
   [[nodiscard]] Result<node::HttpReply> send_signed_in(const Request& request);
   [[nodiscard]] Result<node::HttpReply> send(const Request& request);
+  [[nodiscard]] node::HttpHeaders session_headers() const;
   [[nodiscard]] Result<void> sign_in();
   // Refuses a node older than 0.5.0. Only a sign-in and an unknown route ask, so other reads need no further request.
   [[nodiscard]] Result<void> check_version();
@@ -91,7 +96,13 @@ class NodeClient {
   std::size_t current_ = 0;
   std::uint64_t confirmed_until_ms_ = 0;       // of the current node, by the monotonic clock
   std::chrono::milliseconds timeout_{70'000};  // above the longest wait that the API allows
-  std::optional<node::HttpClient> http_;
+  std::shared_ptr<node::HttpClient> http_;
+  struct Ahead {
+    std::string target;
+    node::HttpHeaders headers;
+    std::future<Result<node::HttpReply>> reply;  // its thread uses http_ until it is ready
+  };
+  std::optional<Ahead> ahead_;
   struct Session {
     std::string token;
     std::uint64_t opened_ms = 0;  // by the wall clock, like its expiry

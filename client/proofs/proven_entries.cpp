@@ -1,5 +1,9 @@
 #include "client/proofs/proven_entries.h"
 
+#include <fmt/format.h>
+
+#include <ranges>
+
 #include "client/home/progress_notes.h"
 #include "client/proofs/current_checkpoint.h"
 #include "client/proofs/current_voters.h"
@@ -16,6 +20,18 @@ Result<ledger::EntryProofs> checked_entries(NodeClient& client, std::string_view
   CIRCULA_TRY(verdict.result());
   CIRCULA_TRY(check_checkpoint(client, verdict.proofs->checkpoint));
   return std::move(*verdict.proofs);
+}
+
+using Indexes = std::ranges::subrange<std::set<std::uint64_t>::const_iterator>;
+
+// Asks for as many of the indexes as fit into one request.
+std::string receipts_target(ledger::EntryDetail detail, Indexes indexes,
+                            std::optional<std::uint64_t> height) {
+  std::string target = "/v1/receipts?with=" + std::string(ledger::to_string(detail));
+  if (height) target += "&height=" + std::to_string(*height);
+  if (indexes.empty()) return target;
+  return fmt::format("{}&entries={}", target,
+                     fmt::join(indexes | std::views::take(ledger::kEntryProofsMax), ","));
 }
 
 // Gives each of the next `count` indexes the height and time of its block. False if a block is missing.
@@ -36,19 +52,22 @@ Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& ques
   const auto end = question.indexes.end();
   const std::uint64_t height = question.height.value_or(0);
   bool needs_block = question.height.has_value();
+  bool was_whole = true;  // the last response; otherwise the next request is hard to predict
   ProgressNotes progress(client.context());
   for (auto next = question.indexes.begin(); next != end || needs_block; needs_block = false) {
     progress.tell([&] {
       return tr("Verifying: {} of {} log entries", std::distance(question.indexes.begin(), next),
                 question.indexes.size());
     });
-    std::string target = "/v1/receipts?with=" + std::string(ledger::to_string(question.detail));
-    if (needs_block) target += "&height=" + std::to_string(height);
-    std::size_t count = 0;
-    for (auto index = next; index != end && count < ledger::kEntryProofsMax; ++index, ++count)
-      target += (count == 0 ? "&entries=" : ",") + std::to_string(*index);
+    const Indexes later(std::ranges::next(next, ledger::kEntryProofsMax, end), end);
+    const auto count = static_cast<std::size_t>(std::distance(next, later.begin()));
+    const auto check = [&](const std::string& text) {
+      if (was_whole && !later.empty()) client.read_ahead(receipts_target(question.detail, later, {}));
+      return checked_entries(client, text, policy);
+    };
     auto response = fetch_checked(
-        client, target, [&](const std::string& text) { return checked_entries(client, text, policy); });
+        client, receipts_target(question.detail, {next, end}, needs_block ? question.height : std::nullopt),
+        check);
     if (!response && response.error().code == Code::E_NO_ROUTE)
       return error(
           Code::E_NO_ROUTE,
@@ -64,6 +83,7 @@ Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& ques
     for (const auto& [index, entry] : proofs.entries) {
       if (next == end || *next++ != index) return other;
     }
+    was_whole = next == later.begin();
     CIRCULA_TRY(visit(std::move(proofs), std::move(text)));
   }
   return {};

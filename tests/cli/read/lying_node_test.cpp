@@ -180,6 +180,21 @@ TEST_F(LyingAboutTransfers, title_needs_one_request_for_400_transfers) {
   EXPECT_EQ(count(), few + 1);
 }
 
+TEST_F(LyingAboutTransfers, a_response_that_ends_early_does_not_change_the_title) {
+  transfer(450);
+  const CommandRun whole = title();
+  ASSERT_EQ(whole.exit, 0) << whole.err;
+  std::atomic<int> requests = 0;
+  ask_instead_ = [&](Request& request) {
+    if (request.path != "/v1/receipts") return;
+    ++requests;
+    std::string& entries = request.query.find("entries")->second;
+    if (entries.size() > 300) entries.resize(entries.rfind(',', 300));
+  };
+  EXPECT_EQ(title().out, whole.out);
+  EXPECT_GT(requests, 4);
+}
+
 TEST_F(LyingAboutTransfers, a_hidden_record_is_never_taken_for_a_transfer_without_a_price) {
   transfer(1);
   alter("/v1/receipts",
