@@ -415,20 +415,22 @@ bool Caller::has_titles_of(const std::string& registrar) const {
          ledger::successor_of(successors_, registrar, ledger::proto::ORG_KIND_REGISTRAR) == oid_;
 }
 
-bool Caller::may_read_terms(const SubjectKey& key) const {
-  const auto [known, is_new] = reads_terms_.try_emplace(key, false);
-  if (is_new) known->second = is_reader_of_terms(*backend_, *this, key);
-  return known->second;
+bool Caller::may_read_private(const SubjectKey& key) const {
+  constexpr std::size_t kVerdictsMax = 10'000;
+  if (const auto known = verdicts_.find(key); known != verdicts_.end()) return known->second;
+  const bool is_reader = is_reader_of(key);
+  if (verdicts_.size() == kVerdictsMax) verdicts_.clear();
+  return verdicts_[key] = is_reader;
 }
 
-bool Caller::may_read_private(const SubjectKey& key) const {
-  if (ledger::kind_of(key) == SubjectKind::kTerms) return may_read_terms(key);
+bool Caller::is_reader_of(const SubjectKey& key) const {
+  if (ledger::kind_of(key) == SubjectKind::kTerms) return is_reader_of_terms(*backend_, *this, key);
   if (const SubjectKey event = event_of_bill(*backend_, key); !event.empty() && may_read_private(event))
     return true;
   return (may_read(parties_of_subject(*backend_, key)) || agents_in_deal(*backend_, key).contains(oid_) ||
           is_forum_for(*backend_, oid_, key)) &&
          std::ranges::all_of(terms_disclosed_by(*backend_, key),
-                             [this](const SubjectKey& terms) { return may_read_terms(terms); });
+                             [this](const SubjectKey& terms) { return may_read_private(terms); });
 }
 
 bool Caller::may_read_subject(const SubjectKey& key) const {

@@ -97,10 +97,11 @@ class Caller {
   explicit Caller(const Backend& backend) : backend_(&backend) {}
 
   [[nodiscard]] bool may_read_private(const ledger::SubjectKey& key) const;
-  [[nodiscard]] bool may_read_terms(const ledger::SubjectKey& key) const;
+  [[nodiscard]] bool is_reader_of(const ledger::SubjectKey& key) const;
 
   const Backend* backend_;
-  mutable std::map<ledger::SubjectKey, bool> reads_terms_;  // one receipt checks the same terms many times
+  // The entries of one response name the same accounts and terms many times.
+  mutable std::map<ledger::SubjectKey, bool> verdicts_;
   std::string oid_;
   ledger::proto::KeyState key_state_;
   ledger::proto::OrgState organisation_;
