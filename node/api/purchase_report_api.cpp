@@ -82,6 +82,7 @@ class PurchaseReport {
     CIRCULA_TRY(add_account("claw", "payable_minor", &FundsChange::payable_minor));
     CIRCULA_TRY(add_account("avail", "available_minor", &FundsChange::funds_minor));
     for (const SubjectKey& hold : holds) {
+      if (changes_.size() > kStatementEntriesMax) break;
       CIRCULA_TRY(add_hold(hold));
     }
     if (changes_.size() > kStatementEntriesMax) return statement_too_long();
@@ -139,11 +140,10 @@ class PurchaseReport {
   }
 
   Result<void> add_hold(const SubjectKey& key) {
-    CIRCULA_TRY(const auto hold, stored_fields<proto::HoldState>(backend_, key));
-    if (!hold || hold->buyer() != owner_ || hold->exchange() != venue_.exchange ||
-        hold->currency() != venue_.currency)
-      return {};
     CIRCULA_TRY(const auto subject, backend_.subject(key));
+    if (proto::HoldState hold; !subject || !hold.ParseFromString(subject->fields) || hold.buyer() != owner_ ||
+                               hold.exchange() != venue_.exchange || hold.currency() != venue_.currency)
+      return {};
     CIRCULA_TRY(const auto rows, backend_.index().history(key, 0, subject->count()));
     for (const ledger::HistoryRow& row : rows) {
       if (row.log_index >= end_) break;
@@ -228,11 +228,12 @@ class PurchaseReport {
   }
 
   Result<std::string> named_title(const ledger::ShortId& id) {
+    if (const auto known = titles_.find(id); known != titles_.end()) return known->second;
     CIRCULA_TRY(const auto product, stored_fields<proto::ProductState>(backend_, ledger::product_key(id)));
     CIRCULA_TRY(const auto asset, stored_fields<proto::AssetState>(backend_, ledger::asset_key(id)));
     std::string text = ledger::object_text(asset ? ObjectKind::kAsset : ObjectKind::kProduct, id);
     names_[text] = product ? product->title() : asset ? asset->description().title() : "";
-    return text;
+    return titles_[id] = std::move(text);
   }
 
   const Backend& backend_;
@@ -246,6 +247,7 @@ class PurchaseReport {
   std::int64_t balance_minor_ = 0;
   json::array lines_;
   std::map<std::string, std::string> names_;
+  std::map<ledger::ShortId, std::string> titles_;
 };
 
 // The holds that name the member, and are live or have changed since the entry `first`.
