@@ -22,13 +22,14 @@ using HoldingKeys = std::vector<SubjectKey>;
 
 constexpr std::size_t kHoldingKeysMax = 1'000'000;
 
-// The holder's licences, its rights, and the rights that it has disposed of since `first_entry`.
+// The licences that the holder has granted, its rights, and the rights that it has disposed of since `first_entry`.
 Result<HoldingKeys> holding_keys(views::Follower& followed, const std::string& holder,
                                  std::uint64_t first_entry) {
   CIRCULA_TRY(const auto rows, followed.read());
   CIRCULA_TRY(auto keys, views::disposals_since(rows, holder, first_entry, kHoldingKeysMax + 1));
-  for (const SubjectKind kind : {SubjectKind::kRight, SubjectKind::kLicence}) {
-    CIRCULA_TRY(auto places, views::related_places(rows, {holder, kind, false}, {}, kHoldingKeysMax + 1));
+  for (const views::RelatedList& list : {views::RelatedList{holder, SubjectKind::kRight},
+                                         {views::granted_by(holder), SubjectKind::kLicence}}) {
+    CIRCULA_TRY(auto places, views::related_places(rows, list, {}, kHoldingKeysMax + 1));
     for (views::RelatedPlace& place : places) keys.push_back(std::move(place.key));
   }
   if (keys.size() <= kHoldingKeysMax) return keys;
@@ -51,8 +52,7 @@ Result<std::set<SubjectKey>> asset_candidates(const Backend& backend, const Call
       continue;
     }
     CIRCULA_TRY(const auto licence, stored_fields<ledger::proto::LicenceState>(backend, key));
-    if (licence && licence->licensor() == holder && ledger::ledger_ms(licence->terms().to_s()) >= time_ms &&
-        caller.may_read_subject(key))
+    if (licence && ledger::ledger_ms(licence->terms().to_s()) >= time_ms && caller.may_read_subject(key))
       candidates.insert(key);
   }
   return candidates;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <ranges>
+#include <utility>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -21,9 +22,36 @@ constexpr std::uint8_t kRowsOfView = 'r';
 constexpr std::uint8_t kListRows = 1;
 constexpr std::size_t kUsualRowBytes = 128;
 
-Bytes own_row(const SubjectKey& key, ListGroup group) {
-  Bytes row{kRowsOfView, static_cast<std::uint8_t>(group)};
-  crypto::put_bytes(row, key);
+constexpr std::size_t kIdDigits = 2 * ledger::ShortId::kSize;
+
+bool begins_with_id(ledger::SubjectKind kind) {
+  return std::ranges::all_of(std::views::split(ledger::row_of(kind).forms, ' '),
+                             [](const auto& form) { return form.front() == 'i'; });
+}
+
+// Keeps the order of the keys of one kind.
+Bytes short_key(const SubjectKey& key) {
+  std::string_view rest = std::string_view(key).substr(key.find('/') + 1);
+  Bytes packed;
+  if (begins_with_id(ledger::kind_of(key))) {
+    packed = crypto::from_hex(rest.substr(0, kIdDigits)).value();
+    rest.remove_prefix(kIdDigits);
+  }
+  crypto::put_bytes(packed, rest);
+  return packed;
+}
+
+SubjectKey whole_key(ledger::SubjectKind kind, ByteView packed) {
+  const std::size_t id_bytes = begins_with_id(kind) ? ledger::ShortId::kSize : 0;
+  return fmt::format("{}/{}{}", ledger::row_of(kind).prefix, crypto::to_hex(packed.first(id_bytes)),
+                     crypto::as_text(packed.subspan(id_bytes)));
+}
+
+Bytes own_row(ledger::SubjectKind kind, ByteView packed, ListGroup group) {
+  Bytes row;
+  for (const std::uint8_t byte : {kRowsOfView, std::to_underlying(group), std::to_underlying(kind)})
+    crypto::put_u8(row, byte);
+  crypto::put_bytes(row, packed);
   return row;
 }
 
@@ -60,24 +88,15 @@ Bytes begin_of(const RelatedList& list) {
   return row;
 }
 
-Bytes row_at(Bytes begin, const RelatedPlace& place) {
-  crypto::put_u64be(begin, place.before_end);
-  crypto::put_bytes(begin, place.key);
-  return begin;
-}
-
-// The subject of the list's kind that has the list's name as its id. Empty if the name is no id.
-SubjectKey key_by_id(const RelatedList& list) {
-  if (list.name.size() != ledger::ShortId::kSize) return {};
-  return std::string(ledger::row_of(list.kind).prefix) + "/" + crypto::to_hex(crypto::as_bytes(list.name));
-}
-
-void each_list_row(const SubjectKey& key, const RelatedSubject& subject,
+void each_list_row(ledger::SubjectKind kind, ByteView packed, const RelatedSubject& subject,
                    const std::function<void(const Bytes&)>& visit) {
-  const RelatedPlace place{~subject.newest_entry, key};
-  const ledger::SubjectKind kind = ledger::kind_of(key);
   for (const Name& name : subject.names) {
-    if (key_by_id({name, kind}) != key) visit(row_at(begin_of({name, kind, subject.waits}), place));
+    if (name == crypto::as_text(packed) && name.size() == ledger::ShortId::kSize && begins_with_id(kind))
+      continue;
+    Bytes row = begin_of({name, kind, subject.waits});
+    crypto::put_u64be(row, ~subject.newest_entry);
+    crypto::put_bytes(row, packed);
+    visit(row);
   }
 }
 
@@ -89,19 +108,18 @@ ledger::Result<std::optional<RelatedPlace>> place_in(const ledger::WriteBehind& 
   return is_in ? std::optional(RelatedPlace{~subject->newest_entry, key}) : std::nullopt;
 }
 
-ledger::Result<std::vector<RelatedPlace>> places_at(const ledger::WriteBehind& rows, const Bytes& begin,
+// Either the open subjects of the list, or the others.
+ledger::Result<std::vector<RelatedPlace>> places_at(const ledger::WriteBehind& rows, const RelatedList& list,
                                                     const std::optional<RelatedPlace>& after,
                                                     std::size_t limit) {
+  const Bytes begin = begin_of(list);
   ledger::KeyRange range = ledger::KeyRange::prefix(begin);
-  if (after) {
-    range.begin = row_at(begin, *after);
-    range.begin.push_back(0);  // the next key that there can be
-  }
+  if (after) crypto::put_u64be(range.begin, after->before_end);
   std::vector<RelatedPlace> found;
   auto scanned = rows.scan(range, ledger::Direction::kForward, [&](ByteView row, ByteView) {
     crypto::Reader in(row.subspan(begin.size()));
-    const std::uint64_t before_end = in.u64be();
-    found.push_back({before_end, SubjectKey(crypto::as_text(in.bytes(in.remaining())))});
+    RelatedPlace place{in.u64be(), whole_key(list.kind, in.bytes(in.remaining()))};
+    if (place > after) found.push_back(std::move(place));
     return found.size() < limit;
   });
   if (!scanned) return scanned.error();
@@ -120,7 +138,7 @@ Name name_in_key(std::string_view part) {
 
 ledger::Result<std::optional<RelatedSubject>> find_related(const ledger::WriteBehind& rows,
                                                            const SubjectKey& key, ListGroup group) {
-  CIRCULA_TRY(const auto stored, rows.get(own_row(key, group)));
+  CIRCULA_TRY(const auto stored, rows.get(own_row(ledger::kind_of(key), short_key(key), group)));
   return stored ? std::optional(decode_subject(*stored)) : std::nullopt;
 }
 
@@ -129,9 +147,11 @@ void put_related(ledger::WriteBehind& rows, const SubjectKey& key,
   if (before == now) return;
   WriteBatch changes;
   changes.reserve(2 * now.names.size() + 1, 2 * (now.names.size() + 1) * kUsualRowBytes);
-  if (before) each_list_row(key, *before, [&changes](const Bytes& row) { changes.remove(row); });
-  each_list_row(key, now, [&changes](const Bytes& row) { changes.put(row, {}); });
-  changes.put(own_row(key, group), encode(now));
+  const ledger::SubjectKind kind = ledger::kind_of(key);
+  const Bytes packed = short_key(key);
+  if (before) each_list_row(kind, packed, *before, [&changes](const Bytes& row) { changes.remove(row); });
+  each_list_row(kind, packed, now, [&changes](const Bytes& row) { changes.put(row, {}); });
+  changes.put(own_row(kind, packed, group), encode(now));
   rows.publish(changes);
 }
 
@@ -139,16 +159,16 @@ ledger::Result<std::vector<RelatedPlace>> related_places(const ledger::WriteBehi
                                                          const RelatedList& list,
                                                          const std::optional<RelatedPlace>& after,
                                                          std::size_t limit) {
-  CIRCULA_TRY(auto found, places_at(rows, begin_of({list.name, list.kind, true}), after, limit));
+  CIRCULA_TRY(auto found, places_at(rows, {list.name, list.kind, true}, after, limit));
   const auto merge = [&found](std::vector<RelatedPlace> others) {
     std::ranges::inplace_merge(found, found.insert_range(found.end(), others | std::views::as_rvalue));
   };
   if (!list.waits) {
-    CIRCULA_TRY(auto closed, places_at(rows, begin_of(list), after, limit));
+    CIRCULA_TRY(auto closed, places_at(rows, list, after, limit));
     merge(std::move(closed));
   }
-  if (const SubjectKey key = key_by_id(list); !key.empty()) {
-    CIRCULA_TRY(const auto own, place_in(rows, list, key));
+  if (list.name.size() == ledger::ShortId::kSize && begins_with_id(list.kind)) {
+    CIRCULA_TRY(const auto own, place_in(rows, list, whole_key(list.kind, crypto::as_bytes(list.name))));
     if (own > after) merge({*own});
   }
   found.resize(std::min(found.size(), limit));

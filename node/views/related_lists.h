@@ -2,9 +2,9 @@
 // and kind, and one with those alone that are open (ledger/state/task.h). A subject has one row for each name,
 // so the whole list is read from two places. In the list of its own id, its first row stands in for that one.
 //
-// Rows, after 'r'
-//   0 || key                                       u64be(newest entry) || u8 waits || (u8 length || name)*
-//   2 || key                                       the same, for a title's place in the lists of title_lists.h
+// Rows, after 'r'. A key has no prefix here, and the id that it begins with is binary.
+//   0 || u8 kind || key                            u64be(newest entry) || u8 waits || (u8 length || name)*
+//   2 || u8 kind || key                            the same, for a title's place in the lists of title_lists.h
 //   1 || u8 length || name || u8 waits || u8 kind || u64be(~newest entry) || key    nothing
 //
 // Thread rule: as in view.h.
@@ -32,6 +32,8 @@ inline constexpr std::string_view kWithTasks = "tasks";
 // The same for duties, and for those of one obligor (ledger/state/task.h).
 inline constexpr std::string_view kWithDuties = "duties";
 [[nodiscard]] inline Name owed_by(const std::string& obligor) { return "duties/" + obligor; }
+// The licences that an organisation has granted.
+[[nodiscard]] inline Name granted_by(const std::string& licensor) { return "licensor/" + licensor; }
 // Those that can have duties without a recall or a withdrawal of consent.
 inline constexpr std::string_view kWithOwnDuties = "own duties";
 

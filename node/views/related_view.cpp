@@ -5,6 +5,7 @@
 #include "crypto/try.h"
 #include "ledger/members/identity.pb.h"
 #include "ledger/tasks.h"
+#include "ledger/trade/contract.pb.h"
 #include "node/views/title_lists.h"
 
 namespace circula::node::views {
@@ -99,6 +100,9 @@ ledger::Result<bool> RelatedView::put(const SubjectKey& key, const ledger::Subje
   if (openness.can_have_tasks) now.names.emplace(kWithTasks);
   if (openness.obligor) now.names.insert({Name(kWithDuties), owed_by(*openness.obligor)});
   if (openness.has_own_duties) now.names.emplace(kWithOwnDuties);
+  if (ledger::proto::LicenceState licence;
+      subject.kind == SubjectKind::kLicence && licence.ParseFromString(subject.fields))
+    now.names.insert(granted_by(licence.licensor()));
   std::optional<RelatedSubject> before;
   if (!is_new) {
     CIRCULA_TRY(before, find_related(rows, key));

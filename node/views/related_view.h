@@ -26,7 +26,7 @@ class RelatedView final : public View {
   // The kinds that are listed.
   [[nodiscard]] static const std::vector<ledger::SubjectKind>& kinds();
 
-  [[nodiscard]] std::string_view version() const override { return "related 9"; }
+  [[nodiscard]] std::string_view version() const override { return "related 10"; }
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
   [[nodiscard]] ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) override;
 
