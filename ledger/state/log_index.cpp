@@ -57,11 +57,12 @@ Result<std::optional<Message>> parse_row(const Result<std::optional<Bytes>>& row
 }
 
 // Rows whose keys end with consecutive numbers, `count` of them at the most. A scan reads in every file of the store,
-// a look-up only in the one that has the row.
+// and sorts the rows in memory. A look-up reads only where the row is.
 Result<void> visit_numbered(const WriteBehind& rows, KeyRange range, std::uint64_t count,
                             const RowVisitor& visit) {
   constexpr std::uint64_t kLookedUpMax = 8;
-  for (; count > 0 && count <= kLookedUpMax; --count) {
+  const bool looks_up = count <= kLookedUpMax || rows.is_in_memory(range.begin);
+  for (; count > 0 && looks_up; --count) {
     const auto row = rows.get(range.begin);
     if (!row) return row.error();
     if (!*row && count > 1) break;  // a scan finds those behind a gap
@@ -320,21 +321,40 @@ Result<std::vector<Digest>> LogIndex::ids_with_prefix(char tag, ByteView prefix,
   return ids;
 }
 
+class LogIndex::LogHashes final : public crypto::HashSource {
+ public:
+  explicit LogHashes(const LogIndex& index) : index_(index) {}
+
+  crypto::Result<Digest> subtree(unsigned level, std::uint64_t n) const override {
+    constexpr std::size_t kHeadsMax = 1 << 17;          // about 8 MiB
+    const std::uint64_t number = (2 * n + 1) << level;  // of the node, counted from left to right
+    std::unique_lock lock(index_.heads_mutex_);
+    if (const auto known = index_.heads_.find(number); known != index_.heads_.end()) return known->second;
+    lock.unlock();
+    CIRCULA_TRY(const Digest head, stored_.subtree(level, n));
+    lock.lock();
+    if (index_.heads_.size() == kHeadsMax) index_.heads_.clear();
+    return index_.heads_[number] = head;
+  }
+
+ private:
+  [[nodiscard]] Result<std::vector<Digest>> leaves(std::uint64_t begin, std::uint64_t end) const {
+    std::vector<Digest> hashes;
+    const auto add = [&hashes](std::uint64_t, const proto::IndexedEntry& row) {
+      hashes.push_back(crypto::leaf_hash(crypto::as_bytes(row.entry())));
+      return true;
+    };
+    CIRCULA_TRY(index_.entries(begin, add, end));
+    return hashes;
+  }
+
+  const LogIndex& index_;
+  const StoredHashes stored_{index_.rows_, tagged('t'), kLogHeadLevel,
+                             std::bind_front(&LogHashes::leaves, this)};
+};
+
 std::unique_ptr<crypto::HashSource> LogIndex::log_hashes() const {
-  return std::make_unique<StoredHashes>(
-      rows_, tagged('t'), kLogHeadLevel,
-      [this](std::uint64_t begin, std::uint64_t end) -> Result<std::vector<Digest>> {
-        std::vector<Digest> leaves;
-        auto read = entries(
-            begin,
-            [&](std::uint64_t, const proto::IndexedEntry& row) {
-              leaves.push_back(crypto::leaf_hash(crypto::as_bytes(row.entry())));
-              return true;
-            },
-            end);
-        if (!read) return read.error();
-        return leaves;
-      });
+  return std::make_unique<LogHashes>(*this);
 }
 
 std::unique_ptr<crypto::HashSource> LogIndex::history_hashes(const SubjectKey& key) const {

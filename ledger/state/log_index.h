@@ -20,7 +20,9 @@
 #pragma once
 
 #include <functional>
+#include <mutex>
 #include <optional>
+#include <unordered_map>
 #include <vector>
 
 #include "crypto/merkle.h"
@@ -88,11 +90,16 @@ class LogIndex {
   [[nodiscard]] std::size_t pending_bytes() const { return rows_.pending_bytes(); }
 
  private:
+  class LogHashes;
+
   [[nodiscard]] Result<std::vector<Digest>> ids_with_prefix(char tag, ByteView prefix,
                                                             std::size_t limit) const;
 
   WriteBehind rows_;
   bool keeps_height_;
+  // Recently used heads of the log's full subtrees, which never change. Proofs under one checkpoint share most of them.
+  mutable std::mutex heads_mutex_;
+  mutable std::unordered_map<std::uint64_t, Digest> heads_;
 };
 
 // Collects one block's rows.

@@ -91,6 +91,7 @@ void sort_by_pieces(std::span<OrderedRow> rows, std::size_t from) {
 // question. So asking often sorts a row no more often than asking once.
 class RowOrder {
  public:
+  void reserve(std::size_t rows) { rows_.reserve(rows); }
   void add(const HeldRow& row) { rows_.emplace_back(row); }
 
   std::vector<OrderedRow> within(const KeyRange& range) {
@@ -160,7 +161,10 @@ struct HeldRows::Inside {
   std::size_t bytes = 0;
 };
 
-HeldRows::HeldRows() : inside_(std::make_unique<Inside>()) {}
+HeldRows::HeldRows(std::size_t expected_keys) : inside_(std::make_unique<Inside>()) {
+  inside_->by_key.reserve(expected_keys);
+  inside_->order.reserve(expected_keys);
+}
 HeldRows::~HeldRows() = default;
 
 void HeldRows::add(const Row& row) {
@@ -194,7 +198,7 @@ HeldRows::Rows HeldRows::within(const KeyRange& range) const {
   return rows;
 }
 
-bool HeldRows::empty() const { return inside_->by_key.empty(); }
+std::size_t HeldRows::keys() const { return inside_->by_key.size(); }
 
 std::size_t HeldRows::bytes() const { return inside_->bytes; }
 

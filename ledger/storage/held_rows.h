@@ -19,7 +19,7 @@ class HeldRows {
   using Row = WriteBatch::Change;
   using Rows = std::vector<Row>;
 
-  HeldRows();
+  explicit HeldRows(std::size_t expected_keys = 0);
   ~HeldRows();
 
   void add(const Row& row);
@@ -27,7 +27,8 @@ class HeldRows {
 
   [[nodiscard]] std::optional<Row> find(ByteView key) const;
   [[nodiscard]] Rows within(const KeyRange& range) const;  // ascending by key
-  [[nodiscard]] bool empty() const;
+  [[nodiscard]] std::size_t keys() const;
+  [[nodiscard]] bool empty() const { return keys() == 0; }
   [[nodiscard]] std::size_t bytes() const;  // of all that was added
 
  private:

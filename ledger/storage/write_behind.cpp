@@ -65,6 +65,11 @@ Result<std::optional<Bytes>> WriteBehind::get(ByteView key) const {
   return storage_.get(key);
 }
 
+bool WriteBehind::is_in_memory(ByteView key) const {
+  const std::shared_lock lock(mutex_);
+  return pending_->find(key) || (aside_ && aside_->find(key));
+}
+
 WriteBehind::Overlay WriteBehind::overlay(const KeyRange& range) const {
   const std::shared_lock lock(mutex_);
   Overlay overlay{pending_, aside_, pending_->within(range)};
@@ -106,7 +111,8 @@ void WriteBehind::publish(ByteView key, ByteView value) {
 void WriteBehind::set_aside() {
   const std::unique_lock lock(mutex_);
   assert(!aside_);
-  if (!pending_->empty()) aside_ = std::exchange(pending_, std::make_shared<HeldRows>());
+  if (pending_->empty()) return;
+  aside_ = std::exchange(pending_, std::make_shared<HeldRows>(pending_->keys() + pending_->keys() / 8));
 }
 
 Result<void> WriteBehind::write_aside() {

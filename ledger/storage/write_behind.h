@@ -24,6 +24,7 @@ class WriteBehind {
 
   [[nodiscard]] Result<std::optional<Bytes>> get(ByteView key) const;
   [[nodiscard]] Result<void> scan(const KeyRange& range, Direction direction, const RowVisitor& visit) const;
+  [[nodiscard]] bool is_in_memory(ByteView key) const;
 
   void publish(const WriteBatch& rows);
   void publish(ByteView key, ByteView value);
