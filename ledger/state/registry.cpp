@@ -58,7 +58,8 @@ bool Rules::has_subjects(SubjectKind kind) const {
 std::set<DueRow> Rules::due_rows(const SubjectKey& key, const std::string& fields,
                                  const google::protobuf::Message* parsed) const {
   std::set<DueRow> rows;
-  const SubjectFields* known = find_subject_fields(key);
+  // Every record spends its id, which has no deadline.
+  const SubjectFields* known = key.starts_with("replay/") ? nullptr : find_subject_fields(key);
   if (known == nullptr) return rows;
   for (const Family* family : families_) {
     for (const DueRule& rule : family->due_rules) {

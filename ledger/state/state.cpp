@@ -268,7 +268,10 @@ Result<void> State::flush() {
 }
 
 void State::publish(const StateChanges& changes, const Position& position) {
+  constexpr std::size_t kUsualRowBytes = 256;
   WriteBatch rows;
+  const std::size_t count = changes.subjects.size() + changes.due.size() + changes.spent.size() + 2;
+  rows.reserve(count, count * kUsualRowBytes);
   for (const auto& [key, subject] : changes.subjects) {
     const Bytes row = encode_subject_row(key, subject);
     rows.put(subject_row_key(crypto::sha256(key)), row);

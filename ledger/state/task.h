@@ -73,7 +73,18 @@ class TaskList {
   Obligor obligor = {};
   bool has_own_duties = false;  // that need no recall and no withdrawal of consent
   std::vector<Duty> duties = {};
+  std::shared_ptr<void> last_parsed = {};
 
+  // Null if `fields` is malformed. Without an execution nothing changes them, so the rules share one message.
+  // REQUIRES: `Fields` is the message of `type`.
+  template <class Fields>
+  [[nodiscard]] std::shared_ptr<Fields> parsed() {
+    if (!last_parsed || execution != nullptr) {
+      auto message = std::make_shared<Fields>();
+      last_parsed = message->ParseFromString(fields) ? std::move(message) : nullptr;
+    }
+    return std::static_pointer_cast<Fields>(last_parsed);
+  }
   // REQUIRES: the key is <kind>/<id>.
   [[nodiscard]] ShortId id() const {
     return crypto::fixed_from_hex<ShortId>(key.substr(key.find('/') + 1)).value();
@@ -87,11 +98,11 @@ template <class Fields, auto is_open, auto... add>
 void task_rule(TaskList& list) {
   if (list.type != Fields::descriptor()) return;
   list.has_rule = true;
-  Fields fields;
-  if (!fields.ParseFromString(list.fields) || !is_open(fields)) return;
+  const auto fields = list.parsed<Fields>();
+  if (!fields || !is_open(*fields)) return;
   list.is_open = true;
   list.can_have_tasks |= sizeof...(add) != 0;
-  if (list.execution != nullptr) (add(*list.execution, fields, list), ...);
+  if (list.execution != nullptr) (add(*list.execution, *fields, list), ...);
 }
 
 // The same for duties. `obligor` and `needs_cause` take the fields alone, so that nodes can index the subject.
@@ -101,12 +112,12 @@ template <class Fields, Obligor (*obligor)(const Fields&), auto add,
 void duty_rule(TaskList& list) {
   if (list.type != Fields::descriptor()) return;
   list.has_rule = true;
-  Fields fields;
-  const Obligor found = fields.ParseFromString(list.fields) ? obligor(fields) : std::nullopt;
+  const auto fields = list.parsed<Fields>();
+  const Obligor found = fields ? obligor(*fields) : std::nullopt;
   if (!found) return;
   list.obligor = !list.obligor || list.obligor == found ? *found : std::string();
-  list.has_own_duties |= !needs_cause(fields);
-  if (list.execution != nullptr) add(*list.execution, fields, list);
+  list.has_own_duties |= !needs_cause(*fields);
+  if (list.execution != nullptr) add(*list.execution, *fields, list);
 }
 
 }  // namespace circula::ledger
