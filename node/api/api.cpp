@@ -26,7 +26,6 @@
 #include "node/views/market_view.h"
 #include "node/views/organisation_names_view.h"
 #include "node/views/sale_postings.h"
-#include "node/views/titled_view.h"
 
 namespace circula::node::api {
 namespace {
@@ -177,7 +176,6 @@ std::vector<std::unique_ptr<views::View>> views_of(const Backend& backend, const
   auto followed_names = std::make_unique<FollowedNames>(backend, options.words);
   names = followed_names.get();
   all.push_back(std::move(followed_names));
-  all.push_back(std::make_unique<views::TitledView>());
   all.push_back(std::make_unique<views::OrganisationNamesView>());
   all.push_back(std::make_unique<views::MarketView>());
   all.push_back(std::make_unique<CoverageView>(backend));

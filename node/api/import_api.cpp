@@ -16,7 +16,7 @@
 #include "node/messages/message_json.h"
 #include "node/runtime/clock.h"
 #include "node/views/organisation_names_view.h"
-#include "node/views/titled_view.h"
+#include "node/views/title_lists.h"
 
 namespace circula::node::api {
 namespace {

@@ -40,14 +40,16 @@ bool is_object(const FieldDescriptor& field, const std::string& value) {
          (value.size() == ledger::ShortId::kSize || value.size() == Digest::kSize);
 }
 
-std::set<views::Name> names_in_subject(const Backend& backend, const SubjectKey& key,
-                                       const ledger::Subject& subject) {
+std::set<views::Name> names_in_subject(const Backend& backend, const views::Change& change) {
+  const SubjectKey& key = change.key;
+  const ledger::Subject& subject = change.subject;
   std::set<views::Name> found;
   // The fields of a public subject or a contract name all its parties.
   if (subject.kind != SubjectKind::kContract && visibility_of(subject.kind) != Visibility::public_)
     found = parties_of_subject(backend, key);
-  if (const auto fields = subject_message(key, subject.fields)) {
-    each_string(*fields, [&found](const FieldDescriptor& field, const std::string& value) {
+  if (!change.parsed) change.parsed = subject_message(key, subject.fields);
+  if (change.parsed) {
+    each_string(*change.parsed, [&found](const FieldDescriptor& field, const std::string& value) {
       if (is_organisation(field, value) || is_object(field, value)) found.insert(value);
     });
   }
@@ -229,9 +231,7 @@ Answer list_titles(const Backend& backend, const Request& request, views::HeldVi
 std::unique_ptr<views::View> related_view(const Backend& backend) {
   return std::make_unique<views::RelatedView>(
       views::RelatedView::Seams{[&backend](const SubjectKey& key) { return backend.subject(key); },
-                                [&backend](const SubjectKey& key, const ledger::Subject& subject) {
-                                  return names_in_subject(backend, key, subject);
-                                }});
+                                std::bind_front(names_in_subject, std::cref(backend))});
 }
 
 Routes related_routes(const ContextPtr& context) {

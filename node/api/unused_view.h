@@ -16,6 +16,9 @@ class UnusedView final : public views::View {
 
   [[nodiscard]] std::string_view version() const override { return "unused 2"; }
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
+  [[nodiscard]] bool follows_new(ledger::SubjectKind kind) const override {
+    return kind != ledger::SubjectKind::kTitle && follows(kind);  // a new title has not lapsed
+  }
   [[nodiscard]] ledger::Result<void> note(const views::Change& change, ledger::WriteBehind& rows) override;
 
  private:

@@ -4,6 +4,7 @@
 #include <future>
 #include <map>
 #include <mutex>
+#include <utility>
 
 #include "crypto/encoding.h"
 #include "crypto/try.h"
@@ -226,13 +227,17 @@ Result<bool> Follower::take_cursor(ByteView stored) {
   return in.ok() && cursor_.next > 0 && std::ranges::equal(place, *expected);
 }
 
-bool Follower::is_followed(ledger::SubjectKind kind) const {
-  return std::ranges::any_of(views_, [kind](const auto& view) { return view->follows(kind); });
+Follower::Kinds Follower::kinds_by(bool (View::*follows)(ledger::SubjectKind) const) const {
+  Kinds kinds;
+  for (const ledger::SubjectKindRow& row : ledger::subject_kinds())
+    kinds[std::to_underlying(row.kind)] =
+        std::ranges::any_of(views_, [&](const auto& view) { return std::invoke(follows, view, row.kind); });
+  return kinds;
 }
 
 Result<void> Follower::list_some() {
   const ledger::SubjectKindRow& kind = ledger::subject_kinds()[cursor_.kind];
-  if (is_followed(kind.kind)) {
+  if (followed_[std::to_underlying(kind.kind)]) {
     const auto keys = ledger_.index().subjects(std::string(kind.prefix) + "/", cursor_.after, kKeysAtOnce);
     if (!keys) return keys.error();
     for (const SubjectKey& key : *keys) {
@@ -253,6 +258,8 @@ Result<void> Follower::read_some(std::uint64_t end) {
   std::map<SubjectKey, std::vector<ledger::HistoryRow>> changed;
   const auto visit = [&](std::uint64_t number, const ledger::proto::IndexedEntry& entry) {
     for (const ledger::proto::IndexedEffect& effect : entry.effects()) {
+      const auto kind = ledger::find_kind(effect.subject());
+      if (!kind || !followed_[std::to_underlying(*kind)]) continue;
       const ByteView bytes = crypto::as_bytes(effect.effect());
       const auto decoded = ledger::decode_effect(bytes);
       changed[effect.subject()].push_back(
@@ -262,6 +269,7 @@ Result<void> Follower::read_some(std::uint64_t end) {
   };
   if (auto read = ledger_.index().entries(cursor_.next, visit, stop); !read) return read;
   for (const auto& [key, effects] : changed) {
+    if (effects.back().seq == 0 && !followed_new_[std::to_underlying(ledger::kind_of(key))]) continue;
     CIRCULA_TRY(
         note(key, effects.front().seq == 0 && effects.front().log_index >= cursor_.listed_to, &effects));
   }
@@ -271,15 +279,13 @@ Result<void> Follower::read_some(std::uint64_t end) {
 
 Result<void> Follower::note(const SubjectKey& key, bool is_new,
                             const std::vector<ledger::HistoryRow>* new_effects) {
-  const auto kind = ledger::find_kind(key);
-  if (!kind || !is_followed(*kind)) return {};
   CIRCULA_TRY(const auto subject, ledger_.subject(key));
   if (!subject) return {};
   if (cursor_.kind < ledger::subject_kinds().size())
     cursor_.listed_to = std::max(cursor_.listed_to, subject->newest_entry + 1);
   const Change change{key, *subject, ledger_.index(), is_new, new_effects};
   for (const auto& view : views_) {
-    if (!view->follows(*kind)) continue;
+    if (!view->follows(subject->kind)) continue;
     Result<void> noted;
     // The same subject would fault again, so the view goes without it.
     if (const auto fault = ledger::contain("view", [&] { noted = view->note(change, store_->rows()); }))

@@ -16,7 +16,6 @@
 //   'p' || ...  each exchange's sales and refunds (sale_postings.h)
 //   'r' || ...  what names an organisation or an object (related_lists.h)
 //   's' || ...  coverage of standards and Chief Data Officers (coverage_rows.h)
-//   't' || ...  assets and products by owner and title (titled_view.h)
 //   'u' || ...  unused data (unused_rows.h)
 //   'w' || ...  contracts that are sold by the month (node/api/subscription_view.h)
 //
@@ -36,6 +35,7 @@
 #pragma once
 
 #include <atomic>
+#include <bitset>
 #include <chrono>
 #include <functional>
 #include <memory>
@@ -107,6 +107,9 @@ class Follower {
     ledger::SubjectKey after;     // the last that was listed of the kind
   };
 
+  using Kinds = std::bitset<UINT8_MAX + 1>;  // by their numbers
+
+  [[nodiscard]] Kinds kinds_by(bool (View::*follows)(ledger::SubjectKind) const) const;
   [[nodiscard]] ledger::Result<HeldViews> hold(std::uint64_t end);
   [[nodiscard]] bool has_read(std::uint64_t end) const;
   [[nodiscard]] ledger::Result<void> follow();
@@ -119,7 +122,6 @@ class Follower {
   [[nodiscard]] ledger::Result<ledger::Bytes> place_before(std::uint64_t entry) const;
   [[nodiscard]] ledger::Result<bool> take_cursor(ledger::ByteView stored);
   [[nodiscard]] ledger::Result<void> save_cursor();
-  [[nodiscard]] bool is_followed(ledger::SubjectKind kind) const;
   [[nodiscard]] ledger::Result<void> list_some();
   [[nodiscard]] ledger::Result<void> read_some(std::uint64_t end);
   [[nodiscard]] ledger::Result<void> note(const ledger::SubjectKey& key, bool is_new,
@@ -128,6 +130,7 @@ class Follower {
 
   const FollowedLedger ledger_;
   const std::vector<std::unique_ptr<View>> views_;
+  const Kinds followed_ = kinds_by(&View::follows), followed_new_ = kinds_by(&View::follows_new);
   const std::string directory_;
   const ledger::FailureListener on_damage_;
   std::atomic<std::uint64_t> failures_{0};  // of the store

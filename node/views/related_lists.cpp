@@ -19,7 +19,7 @@ using ledger::SubjectKey;
 using ledger::WriteBatch;
 
 constexpr std::uint8_t kRowsOfView = 'r';
-constexpr std::uint8_t kListRows = 1;
+constexpr std::uint8_t kOwnRows = 0, kListRows = 1;
 constexpr std::size_t kUsualRowBytes = 128;
 
 constexpr std::size_t kIdDigits = 2 * ledger::ShortId::kSize;
@@ -47,10 +47,9 @@ SubjectKey whole_key(ledger::SubjectKind kind, ByteView packed) {
                      crypto::as_text(packed.subspan(id_bytes)));
 }
 
-Bytes own_row(ledger::SubjectKind kind, ByteView packed, ListGroup group) {
+Bytes own_row(ledger::SubjectKind kind, ByteView packed) {
   Bytes row;
-  for (const std::uint8_t byte : {kRowsOfView, std::to_underlying(group), std::to_underlying(kind)})
-    crypto::put_u8(row, byte);
+  for (const std::uint8_t byte : {kRowsOfView, kOwnRows, std::to_underlying(kind)}) crypto::put_u8(row, byte);
   crypto::put_bytes(row, packed);
   return row;
 }
@@ -62,39 +61,46 @@ void put_name(Bytes& out, const Name& name) {
 
 Bytes encode(const RelatedSubject& subject) {
   Bytes out;
-  crypto::put_u64be(out, subject.newest_entry);
-  crypto::put_u8(out, subject.waits ? 1 : 0);
-  for (const Name& name : subject.names) put_name(out, name);
+  out.reserve(2 * kUsualRowBytes);
+  for (const ListPlaces* places : {&subject.newest, &subject.first}) {
+    crypto::put_u64be(out, places->entry);
+    crypto::put_u8(out, places->waits ? 1 : 0);
+    for (const Name& name : places->names) put_name(out, name);
+    crypto::put_u8(out, 0);
+  }
   return out;
 }
 
 RelatedSubject decode_subject(ByteView bytes) {
   crypto::Reader in(bytes);
   RelatedSubject subject;
-  subject.newest_entry = in.u64be();
-  subject.waits = in.u8() == 1;
-  while (in.ok() && in.remaining() > 0) subject.names.emplace(crypto::as_text(in.bytes(in.u8())));
+  for (ListPlaces* places : {&subject.newest, &subject.first}) {
+    places->entry = in.u64be();
+    places->waits = in.u8() == 1;
+    while (const std::size_t length = in.u8()) places->names.emplace(crypto::as_text(in.bytes(length)));
+  }
   return subject;
 }
 
-Bytes begin_of(const RelatedList& list) {
-  Bytes row;
-  row.reserve(kUsualRowBytes);
-  crypto::put_u8(row, kRowsOfView);
-  crypto::put_u8(row, kListRows);
-  put_name(row, list.name);
-  crypto::put_u8(row, list.waits ? 1 : 0);
-  crypto::put_u8(row, static_cast<std::uint8_t>(list.kind));
-  return row;
+void begin_name(Bytes& row, const Name& name) {
+  row.assign({kRowsOfView, kListRows});
+  put_name(row, name);
 }
 
-void each_list_row(ledger::SubjectKind kind, ByteView packed, const RelatedSubject& subject,
+void begin_list(Bytes& row, const Name& name, ledger::SubjectKind kind, bool waits) {
+  begin_name(row, name);
+  crypto::put_u8(row, waits ? 1 : 0);
+  crypto::put_u8(row, std::to_underlying(kind));
+}
+
+void each_list_row(ledger::SubjectKind kind, ByteView packed, const ListPlaces& places,
                    const std::function<void(const Bytes&)>& visit) {
-  for (const Name& name : subject.names) {
+  Bytes row;
+  for (const Name& name : places.names) {
     if (name == crypto::as_text(packed) && name.size() == ledger::ShortId::kSize && begins_with_id(kind))
       continue;
-    Bytes row = begin_of({name, kind, subject.waits});
-    crypto::put_u64be(row, ~subject.newest_entry);
+    begin_list(row, name, kind, places.waits);
+    crypto::put_u64be(row, ~places.entry);
     crypto::put_bytes(row, packed);
     visit(row);
   }
@@ -104,15 +110,17 @@ void each_list_row(ledger::SubjectKind kind, ByteView packed, const RelatedSubje
 ledger::Result<std::optional<RelatedPlace>> place_in(const ledger::WriteBehind& rows, const RelatedList& list,
                                                      const SubjectKey& key) {
   CIRCULA_TRY(const auto subject, find_related(rows, key));
-  const bool is_in = subject && subject->names.contains(list.name) && (subject->waits || !list.waits);
-  return is_in ? std::optional(RelatedPlace{~subject->newest_entry, key}) : std::nullopt;
+  const bool is_in =
+      subject && subject->newest.names.contains(list.name) && (subject->newest.waits || !list.waits);
+  return is_in ? std::optional(RelatedPlace{~subject->newest.entry, key}) : std::nullopt;
 }
 
 // Either the open subjects of the list, or the others.
 ledger::Result<std::vector<RelatedPlace>> places_at(const ledger::WriteBehind& rows, const RelatedList& list,
                                                     const std::optional<RelatedPlace>& after,
                                                     std::size_t limit) {
-  const Bytes begin = begin_of(list);
+  Bytes begin;
+  begin_list(begin, list.name, list.kind, list.waits);
   ledger::KeyRange range = ledger::KeyRange::prefix(begin);
   if (after) crypto::put_u64be(range.begin, after->before_end);
   std::vector<RelatedPlace> found;
@@ -137,22 +145,39 @@ Name name_in_key(std::string_view part) {
 }
 
 ledger::Result<std::optional<RelatedSubject>> find_related(const ledger::WriteBehind& rows,
-                                                           const SubjectKey& key, ListGroup group) {
-  CIRCULA_TRY(const auto stored, rows.get(own_row(ledger::kind_of(key), short_key(key), group)));
+                                                           const SubjectKey& key) {
+  CIRCULA_TRY(const auto stored, rows.get(own_row(ledger::kind_of(key), short_key(key))));
   return stored ? std::optional(decode_subject(*stored)) : std::nullopt;
 }
 
-void put_related(ledger::WriteBehind& rows, const SubjectKey& key,
-                 const std::optional<RelatedSubject>& before, const RelatedSubject& now, ListGroup group) {
-  if (before == now) return;
+void put_related(ledger::WriteBehind& rows, const SubjectKey& key, const RelatedSubject& before,
+                 const RelatedSubject& now) {
+  if (before.newest == now.newest && before.first == now.first) return;
   WriteBatch changes;
-  changes.reserve(2 * now.names.size() + 1, 2 * (now.names.size() + 1) * kUsualRowBytes);
+  const std::size_t count = 2 * (now.newest.names.size() + now.first.names.size()) + 1;
+  changes.reserve(count, count * kUsualRowBytes);
   const ledger::SubjectKind kind = ledger::kind_of(key);
   const Bytes packed = short_key(key);
-  if (before) each_list_row(kind, packed, *before, [&changes](const Bytes& row) { changes.remove(row); });
-  each_list_row(kind, packed, now, [&changes](const Bytes& row) { changes.put(row, {}); });
-  changes.put(own_row(kind, packed, group), encode(now));
+  for (const auto places : {&RelatedSubject::newest, &RelatedSubject::first}) {
+    if (before.*places == now.*places) continue;
+    each_list_row(kind, packed, before.*places, [&changes](const Bytes& row) { changes.remove(row); });
+    each_list_row(kind, packed, now.*places, [&changes](const Bytes& row) { changes.put(row, {}); });
+  }
+  changes.put(own_row(kind, packed), encode(now));
   rows.publish(changes);
+}
+
+ledger::Result<void> each_named(const ledger::WriteBehind& rows, const Name& name,
+                                const std::function<bool(const SubjectKey&, bool waits)>& visit) {
+  Bytes begin;
+  begin_name(begin, name);
+  return rows.scan(ledger::KeyRange::prefix(begin), ledger::Direction::kReverse, [&](ByteView row, ByteView) {
+    crypto::Reader in(row.subspan(begin.size()));
+    const bool waits = in.u8() == 1;
+    const auto kind = static_cast<ledger::SubjectKind>(in.u8());
+    (void)in.u64be();
+    return visit(whole_key(kind, in.bytes(in.remaining())), waits);
+  });
 }
 
 ledger::Result<std::vector<RelatedPlace>> related_places(const ledger::WriteBehind& rows,

@@ -3,14 +3,14 @@
 // so the whole list is read from two places. In the list of its own id, its first row stands in for that one.
 //
 // Rows, after 'r'. A key has no prefix here, and the id that it begins with is binary.
-//   0 || u8 kind || key                            u64be(newest entry) || u8 waits || (u8 length || name)*
-//   2 || u8 kind || key                            the same, for a title's place in the lists of title_lists.h
-//   1 || u8 length || name || u8 waits || u8 kind || u64be(~newest entry) || key    nothing
+//   0 || u8 kind || key    twice: u64be(entry) || u8 waits || (u8 length || name)* || 0
+//   1 || u8 length || name || u8 waits || u8 kind || u64be(~entry) || key    nothing
 //
 // Thread rule: as in view.h.
 #pragma once
 
 #include <compare>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -55,23 +55,28 @@ struct RelatedPlace {
   auto operator<=>(const RelatedPlace&) const = default;
 };
 
-// What decides in which lists a subject stands, and where.
-struct RelatedSubject {
-  std::uint64_t newest_entry = 0;
+// In which lists a subject stands, and where.
+struct ListPlaces {
+  std::uint64_t entry = 0;
   bool waits = false;
-  std::set<Name> names;
-  bool operator==(const RelatedSubject&) const = default;
+  std::set<Name> names = {};
+  bool operator==(const ListPlaces&) const = default;
 };
 
-// A subject can have one place in each.
-enum class ListGroup : std::uint8_t { kNaming = 0, kTitles = 2 };
+struct RelatedSubject {
+  ListPlaces newest;      // at its newest entry
+  ListPlaces first = {};  // of a title, at its first entry (title_lists.h)
+};
 
-[[nodiscard]] ledger::Result<std::optional<RelatedSubject>> find_related(
-    const ledger::WriteBehind& rows, const ledger::SubjectKey& key, ListGroup group = ListGroup::kNaming);
+[[nodiscard]] ledger::Result<std::optional<RelatedSubject>> find_related(const ledger::WriteBehind& rows,
+                                                                         const ledger::SubjectKey& key);
 // Moves the subject from where it was found to where it belongs now.
-void put_related(ledger::WriteBehind& rows, const ledger::SubjectKey& key,
-                 const std::optional<RelatedSubject>& before, const RelatedSubject& now,
-                 ListGroup group = ListGroup::kNaming);
+void put_related(ledger::WriteBehind& rows, const ledger::SubjectKey& key, const RelatedSubject& before,
+                 const RelatedSubject& now);
+// Visits the subjects of all kinds under one name, those that wait first, until `visit` returns false.
+[[nodiscard]] ledger::Result<void> each_named(
+    const ledger::WriteBehind& rows, const Name& name,
+    const std::function<bool(const ledger::SubjectKey&, bool waits)>& visit);
 // The first `limit` of a list that stand after `after`.
 [[nodiscard]] ledger::Result<std::vector<RelatedPlace>> related_places(
     const ledger::WriteBehind& rows, const RelatedList& list, const std::optional<RelatedPlace>& after,

@@ -61,19 +61,15 @@ bool RelatedView::follows(SubjectKind kind) const {
 ledger::Result<void> RelatedView::note(const Change& change, ledger::WriteBehind& rows) {
   const SubjectKind kind = change.subject.kind;
   if (std::ranges::count(kinds(), kind) != 0) {
-    CIRCULA_TRY(const bool names_others, put(change.key, change.subject, change.is_new, rows));
+    CIRCULA_TRY(const bool names_others, put(change, rows));
     if (kind == SubjectKind::kRight && names_others) return note_holders(change, rows);
-    if (is_title(change.key)) return list_title(change, rows);
   }
   if (kind == SubjectKind::kPayoutBank) {  // a takeover leaves the payout itself unchanged
-    const SubjectKey key = ledger::payout_key(change.key.substr(change.key.find('/') + 1));
-    CIRCULA_TRY(const auto payout, seams_.subject(key));
-    if (payout) {
-      CIRCULA_TRY(put(key, *payout, false, rows));
-    }
+    CIRCULA_TRY(
+        put_again(ledger::payout_key(change.key.substr(change.key.find('/') + 1)), change.index, rows));
   }
   for (const RelatedList& concerned : concerned_by(change)) {
-    CIRCULA_TRY(note_again(concerned, rows));
+    CIRCULA_TRY(note_again(concerned, change.index, rows));
   }
   return {};
 }
@@ -81,45 +77,56 @@ ledger::Result<void> RelatedView::note(const Change& change, ledger::WriteBehind
 // The holders of a product's right O can accept its open orders.
 ledger::Result<void> RelatedView::note_holders(const Change& right, ledger::WriteBehind& rows) const {
   const std::string id = right.key.substr(right.key.find('/') + 1, 2 * ledger::ShortId::kSize);
-  for (const SubjectKey& key : {ledger::asset_key(id), ledger::product_key(id)}) {
-    CIRCULA_TRY(const auto title, seams_.subject(key));
-    if (!title) continue;
-    CIRCULA_TRY(list_title({key, *title, right.index}, rows));
-    if (ledger::kind_of(key) != SubjectKind::kProduct || !right.key.ends_with("/O")) break;
-    return note_again({name_in_key(id), SubjectKind::kOrder, true}, rows);
-  }
-  return {};
+  CIRCULA_TRY(const bool is_asset, put_again(ledger::asset_key(id), right.index, rows));
+  if (is_asset) return {};
+  CIRCULA_TRY(const bool is_product, put_again(ledger::product_key(id), right.index, rows));
+  if (!is_product || !right.key.ends_with("/O")) return {};
+  return note_again({name_in_key(id), SubjectKind::kOrder, true}, right.index, rows);
 }
 
-ledger::Result<bool> RelatedView::put(const SubjectKey& key, const ledger::Subject& subject, bool is_new,
-                                      ledger::WriteBehind& rows) const {
+ledger::Result<bool> RelatedView::put(const Change& change, ledger::WriteBehind& rows) const {
+  const ledger::Subject& subject = change.subject;
   // Rights change most often, and have no tasks.
-  const ledger::Openness openness =
-      subject.kind == SubjectKind::kRight ? ledger::Openness() : ledger::openness_of(key, subject.fields);
-  RelatedSubject now{subject.newest_entry, openness.is_open, seams_.names(key, subject)};
-  if (openness.can_have_tasks) now.names.emplace(kWithTasks);
-  if (openness.obligor) now.names.insert({Name(kWithDuties), owed_by(*openness.obligor)});
-  if (openness.has_own_duties) now.names.emplace(kWithOwnDuties);
-  if (ledger::proto::LicenceState licence;
-      subject.kind == SubjectKind::kLicence && licence.ParseFromString(subject.fields))
-    now.names.insert(granted_by(licence.licensor()));
-  std::optional<RelatedSubject> before;
-  if (!is_new) {
-    CIRCULA_TRY(before, find_related(rows, key));
+  const ledger::Openness openness = subject.kind == SubjectKind::kRight
+                                        ? ledger::Openness()
+                                        : ledger::openness_of(change.key, subject.fields);
+  RelatedSubject now{{subject.newest_entry, openness.is_open, seams_.names(change)}};
+  std::set<Name>& names = now.newest.names;
+  if (openness.can_have_tasks) names.emplace(kWithTasks);
+  if (openness.obligor) names.insert({Name(kWithDuties), owed_by(*openness.obligor)});
+  if (openness.has_own_duties) names.emplace(kWithOwnDuties);
+  if (subject.kind == SubjectKind::kLicence)
+    names.insert(granted_by(change.fields<ledger::proto::LicenceState>().licensor()));
+  names.erase(Name());
+  std::optional<RelatedSubject> stored;
+  if (!change.is_new) {
+    CIRCULA_TRY(stored, find_related(rows, change.key));
   }
-  put_related(rows, key, before, now);
-  return !before || before->names != now.names;
+  const bool is_known = stored.has_value();
+  const RelatedSubject before = std::move(stored).value_or(RelatedSubject());
+  if (is_title(change.key)) {
+    CIRCULA_TRY(now.first, title_places(change, before.first, rows));
+  }
+  put_related(rows, change.key, before, now);
+  return !is_known || before.newest.names != names;
 }
 
-ledger::Result<void> RelatedView::note_again(const RelatedList& list, ledger::WriteBehind& rows) const {
+ledger::Result<bool> RelatedView::put_again(const SubjectKey& key, const ledger::LogIndex& index,
+                                            ledger::WriteBehind& rows) const {
+  CIRCULA_TRY(const auto subject, seams_.subject(key));
+  if (!subject) return false;
+  CIRCULA_TRY(put({key, *subject, index}, rows));
+  return true;
+}
+
+ledger::Result<void> RelatedView::note_again(const RelatedList& list, const ledger::LogIndex& index,
+                                             ledger::WriteBehind& rows) const {
   constexpr std::size_t kAtOnce = 1'000;
   std::optional<RelatedPlace> after;
   for (;;) {
     CIRCULA_TRY(const auto found, related_places(rows, list, after, kAtOnce));
     for (const RelatedPlace& place : found) {
-      CIRCULA_TRY(const auto subject, seams_.subject(place.key));
-      if (!subject) continue;
-      CIRCULA_TRY(put(place.key, *subject, false, rows));
+      CIRCULA_TRY(put_again(place.key, index, rows));
     }
     if (found.size() < kAtOnce) return {};
     after = found.back();

@@ -19,23 +19,26 @@ class RelatedView final : public View {
   struct Seams {
     std::function<ledger::Result<std::optional<ledger::Subject>>(const ledger::SubjectKey&)> subject;
     // All that it names, and its parties.
-    std::function<std::set<Name>(const ledger::SubjectKey&, const ledger::Subject&)> names;
+    std::function<std::set<Name>(const Change&)> names;
   };
   explicit RelatedView(Seams seams) : seams_(std::move(seams)) {}
 
   // The kinds that are listed.
   [[nodiscard]] static const std::vector<ledger::SubjectKind>& kinds();
 
-  [[nodiscard]] std::string_view version() const override { return "related 10"; }
+  [[nodiscard]] std::string_view version() const override { return "related 11"; }
   [[nodiscard]] bool follows(ledger::SubjectKind kind) const override;
   [[nodiscard]] ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) override;
 
  private:
   // Returns whether the subject names others than before.
-  [[nodiscard]] ledger::Result<bool> put(const ledger::SubjectKey& key, const ledger::Subject& subject,
-                                         bool is_new, ledger::WriteBehind& rows) const;
+  [[nodiscard]] ledger::Result<bool> put(const Change& change, ledger::WriteBehind& rows) const;
+  // Returns whether the subject exists.
+  [[nodiscard]] ledger::Result<bool> put_again(const ledger::SubjectKey& key, const ledger::LogIndex& index,
+                                               ledger::WriteBehind& rows) const;
   [[nodiscard]] ledger::Result<void> note_holders(const Change& right, ledger::WriteBehind& rows) const;
-  [[nodiscard]] ledger::Result<void> note_again(const RelatedList& list, ledger::WriteBehind& rows) const;
+  [[nodiscard]] ledger::Result<void> note_again(const RelatedList& list, const ledger::LogIndex& index,
+                                                ledger::WriteBehind& rows) const;
 
   const Seams seams_;
 };

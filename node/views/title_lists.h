@@ -1,5 +1,6 @@
-// Lists all assets and products, and those of each holder, among the related lists (related_lists.h). A title's place is
-// its first entry, so a reader that pages through a list misses none that changes meanwhile.
+// The lists of assets and products, among the related lists (related_lists.h): of all, of each holder's, and of an
+// owner's with one title or content, by which an import recognises them. A title's place is its first entry, so a reader
+// that pages through a list misses none that changes meanwhile. It waits until it has ended.
 //
 // Thread rule: as in view.h.
 #pragma once
@@ -16,6 +17,12 @@ namespace circula::node::views {
 [[nodiscard]] bool is_title(const ledger::SubjectKey& key);
 
 // Takes the holders from the rows of the title's rights, so call it again whenever one of those names others.
-[[nodiscard]] ledger::Result<void> list_title(const Change& title, ledger::WriteBehind& rows);
+[[nodiscard]] ledger::Result<ListPlaces> title_places(const Change& title, const ListPlaces& before,
+                                                      const ledger::WriteBehind& rows);
+
+// For a key of node/imports/plan.h, concatenates the ids of at most two titles, which is enough to detect ambiguity.
+// One that has ended is returned only if there is no other.
+[[nodiscard]] ledger::Result<std::string> titled_objects(const ledger::WriteBehind& rows,
+                                                         std::string_view key);
 
 }  // namespace circula::node::views

@@ -66,6 +66,8 @@ class View {
   // Its name and the version of its rows, such as "market 3". After a change all views are made again.
   [[nodiscard]] virtual std::string_view version() const = 0;
   [[nodiscard]] virtual bool follows(ledger::SubjectKind kind) const = 0;
+  // False spares reading a subject that has only its first effect.
+  [[nodiscard]] virtual bool follows_new(ledger::SubjectKind kind) const { return follows(kind); }
   // An error is one of the storage: the view is told again, when the rows can be read. After a rule fault
   // (rule_fault.h) it is not.
   [[nodiscard]] virtual ledger::Result<void> note(const Change& change, ledger::WriteBehind& rows) = 0;

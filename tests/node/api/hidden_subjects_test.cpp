@@ -43,7 +43,7 @@ TEST(HiddenPlaces, a_long_scan_ends_at_a_round_index_and_loses_nothing) {
   std::set<ledger::SubjectKey> visible;
   for (std::uint64_t n = 0; n < 25'000; ++n) {
     const ledger::SubjectKey key = fmt::format("contract/{:032x}", n);
-    views::put_related(rows, key, {}, {2 * n, false, {oid}});
+    views::put_related(rows, key, {}, {{2 * n, false, {oid}}});
     if (n % 6'000 == 0) visible.insert(key);
   }
   const auto may_read = [&](const ledger::SubjectKey& key) { return visible.contains(key); };

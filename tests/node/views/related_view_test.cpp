@@ -17,9 +17,11 @@ TEST(RelatedView, looks_for_open_orders_when_a_right_to_a_product_moves_and_not_
   const ShortId product = ShortId::from(ledger::Bytes(ShortId::kSize, 1));
   const ShortId asset = ShortId::from(ledger::Bytes(ShortId::kSize, 2));
   RelatedView view({.subject = [&](const SubjectKey& key) -> ledger::Result<std::optional<Subject>> {
-                      return key == ledger::product_key(product) ? std::optional(Subject()) : std::nullopt;
+                      return key == ledger::product_key(product)
+                                 ? std::optional(Subject{ledger::SubjectKind::kProduct, {}, {}, 1})
+                                 : std::nullopt;
                     },
-                    .names = [](const SubjectKey&, const Subject&) { return std::set<Name>(); }});
+                    .names = [](const Change&) { return std::set<Name>(); }});
   ledger::MemoryStorage storage;
   ledger::testing::CountedReads counted(storage);
   ledger::WriteBehind rows(counted);
