@@ -80,17 +80,12 @@ Bytes subject_key(std::string_view key) {
   return listed;
 }
 
-// Nothing if the subject came with a snapshot, and its history is not backfilled yet.
-Result<std::optional<HistoryRow>> first_event(const WriteBehind& rows, const LogIndex& index,
-                                              const SubjectKey& key) {
-  CIRCULA_TRY(const auto listed, rows.get(subject_key(key)));
-  if (!listed || listed->empty()) return std::optional<HistoryRow>();
-  if (listed->size() != kNumberBytes) return corrupt("an event");
-  const std::uint64_t log_index = last_u64(*listed);
-  CIRCULA_TRY(const auto entry, index.entry(log_index));
-  if (!entry) return corrupt("an event");
-  const auto effect = std::ranges::find(entry->effects(), key, &proto::IndexedEffect::subject);
-  if (effect == entry->effects().end()) return corrupt("an event");
+Result<std::optional<HistoryRow>> first_event(const LogIndex& index, const SubjectKey& key) {
+  CIRCULA_TRY(const auto first, index.first_entry(key));
+  if (!first) return std::optional<HistoryRow>();
+  const auto& [log_index, entry] = *first;
+  const auto effect = std::ranges::find(entry.effects(), key, &proto::IndexedEffect::subject);
+  if (effect == entry.effects().end()) return corrupt("an event");
   return std::optional(HistoryRow{0, log_index, Bytes(std::from_range, crypto::as_bytes(effect->effect()))});
 }
 
@@ -167,6 +162,16 @@ Result<std::optional<proto::IndexedEntry>> LogIndex::entry(std::uint64_t index) 
   return entry;
 }
 
+Result<std::optional<std::pair<std::uint64_t, proto::IndexedEntry>>> LogIndex::first_entry(
+    const SubjectKey& key) const {
+  CIRCULA_TRY(const auto listed, rows_.get(subject_key(key)));
+  if (!listed || listed->empty()) return std::optional<std::pair<std::uint64_t, proto::IndexedEntry>>();
+  if (listed->size() != kNumberBytes) return corrupt("an event");
+  CIRCULA_TRY(auto row, entry(last_u64(*listed)));
+  if (!row) return corrupt("an event");
+  return std::optional(std::pair(last_u64(*listed), std::move(*row)));
+}
+
 Result<void> LogIndex::entries(std::uint64_t first,
                                const std::function<bool(std::uint64_t, const proto::IndexedEntry&)>& visit,
                                std::uint64_t end) const {
@@ -237,7 +242,7 @@ Result<std::vector<HistoryRow>> LogIndex::history(const SubjectKey& key, std::ui
   constexpr std::size_t kBytesMax = std::size_t{24} << 20;
   std::vector<HistoryRow> rows;
   if (begin == 0 && end > 0) {
-    CIRCULA_TRY(auto first, first_event(rows_, *this, key));
+    CIRCULA_TRY(auto first, first_event(*this, key));
     if (first) rows.push_back(std::move(*first));
     begin = 1;
   }

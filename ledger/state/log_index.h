@@ -52,6 +52,9 @@ class LogIndex {
   [[nodiscard]] Result<std::optional<std::uint64_t>> height() const;
 
   [[nodiscard]] Result<std::optional<proto::IndexedEntry>> entry(std::uint64_t index) const;
+  // The entry that created the subject, with its index. Nothing if it came with a snapshot, until the backfill.
+  [[nodiscard]] Result<std::optional<std::pair<std::uint64_t, proto::IndexedEntry>>> first_entry(
+      const SubjectKey& key) const;
   static constexpr std::uint64_t kToTheEnd = UINT64_MAX;
   // Entries [first, end), in order; stops when `visit` returns false.
   [[nodiscard]] Result<void> entries(

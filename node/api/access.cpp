@@ -72,10 +72,8 @@ void add_title_parties(const ledger::proto::IndexedEntry& entry, Oids& found) {
 // Everybody who was given income by the entry that made the subject: a distribution is open to every payee
 // of the same event.
 void add_payees(const Backend& backend, const SubjectKey& key, Oids& found) {
-  const auto first = backend.index().history(key, 0, 1);
-  if (!first || first->empty()) return;
-  const auto entry = backend.index().entry(first->front().log_index);
-  if (entry && *entry) add_income_of(**entry, found);
+  if (const auto entry = backend.index().first_entry(key); entry && *entry)
+    add_income_of((*entry)->second, found);
 }
 
 // Whoever may answer an order is not named in it before it has done so: those who hold right O.
