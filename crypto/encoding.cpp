@@ -51,8 +51,8 @@ std::string encode_bits(ByteView bytes, std::string_view alphabet) {
 
 Result<Bytes> decode_bits(std::string_view text, const DecodeTable& table, unsigned bits,
                           std::string_view encoding) {
-  Bytes bytes;
-  bytes.reserve(text.size() * bits / 8);
+  Bytes bytes(text.size() * bits / 8);
+  std::uint8_t* next = bytes.data();
   std::uint32_t held = 0;
   unsigned held_bits = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {
@@ -62,7 +62,7 @@ Result<Bytes> decode_bits(std::string_view text, const DecodeTable& table, unsig
     held_bits += bits;
     if (held_bits >= 8) {
       held_bits -= 8;
-      bytes.push_back(static_cast<std::uint8_t>(held >> held_bits));
+      *next++ = static_cast<std::uint8_t>(held >> held_bits);
     }
   }
   if (held_bits >= bits) return malformed(UserMessage("{}: invalid length {}", encoding, text.size()));

@@ -83,8 +83,7 @@ Result<int> history_document(Shell& shell, NodeClient& client, Names& names, con
     CIRCULA_TRY(auto policy, shell.trust_policy());
     CIRCULA_TRY(const auto subject, subject_key(names, path));
     NodeHistories source(client, std::move(policy), question);
-    CIRCULA_TRY(story_from_node(source, subject));
-    CIRCULA_TRY(const auto page, title_extract(shell, source.take_proofs()));
+    CIRCULA_TRY(const auto page, title_extract(shell.language(), source, subject));
     shell.terminal().print(page);
     return 0;
   }

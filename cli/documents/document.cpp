@@ -57,13 +57,14 @@ json::object part_values(Sheet sheet, std::uint64_t time_ms, const crypto::Check
                       {"root", crypto::to_base64(checkpoint.root.view())}};
 }
 
-json::object dated_part(Sheet sheet, const ledger::BundleVerdict& verdict, const Beside& beside) {
-  const ledger::BlockEntry& block = verdict.bundle->block.entry;
+json::object dated_part(Sheet sheet, const ledger::Bundle& bundle, const ledger::BundleFacts& facts,
+                        const Beside& beside) {
+  const ledger::BlockEntry& block = bundle.block.entry;
   json::object values =
-      part_values(std::move(sheet), block.time_ms, verdict.facts->checkpoint.checkpoint, beside.language);
+      part_values(std::move(sheet), block.time_ms, facts.checkpoint.checkpoint, beside.language);
   values["height"] = std::to_string(block.height);
   if (beside.version == 1) return values;
-  const Cutoff cutoff = cutoff_of(*verdict.bundle);
+  const Cutoff cutoff = cutoff_of(bundle);
   if (cutoff.before_ms) {
     const std::string as_of = cutoff_text(*cutoff.before_ms);
     values["as_of"] = as_of;
@@ -77,7 +78,13 @@ json::object dated_part(Sheet sheet, const ledger::BundleVerdict& verdict, const
 
 Result<json::object> part_of(const ledger::BundleVerdict& verdict, const Beside& beside) {
   CIRCULA_TRY(auto sheet, sheet_for(verdict, beside));
-  return dated_part(std::move(sheet), verdict, beside);
+  return dated_part(std::move(sheet), *verdict.bundle, *verdict.facts, beside);
+}
+
+json::object title_part(const TitleStory& story, const ledger::Bundle& first,
+                        const ledger::BundleFacts& facts, Language language) {
+  return dated_part({"title", story_values(story, language)}, first, facts,
+                    {ProofDetails(), language, kTitleExtractVersion});
 }
 
 // When it was final, by the clocks of the voters.
@@ -147,8 +154,8 @@ Result<json::array> proof_sheets(const VerifiedParts& verified, const Beside& be
   }
   if (beside.version == kTitleExtractVersion) {
     CIRCULA_TRY(const auto story, title_story_in(verified));
-    sheets.push_back(dated_part({"title", story_values(story, beside.language)},
-                                std::get<ledger::BundleVerdict>(verified.proofs.front()), beside));
+    const auto& first = std::get<ledger::BundleVerdict>(verified.proofs.front());
+    sheets.push_back(title_part(story, *first.bundle, *first.facts, beside.language));
     return sheets;
   }
   const auto render = [&beside](const auto& proof) { return part_of(proof, beside); };
@@ -166,6 +173,24 @@ Result<std::vector<const ledger::BundleVerdict*>> report_bundles(const VerifiedP
     if (bundles.back() == nullptr) return error(Code::E_PROOF, "a report cannot contain a receipt");
   }
   return bundles;
+}
+
+std::string page_of(const DocumentParts& parts, unsigned version, json::array sheets) {
+  json::array proofs;
+  for (const std::string& proof : parts.proofs)
+    proofs.push_back(json::string(crypto::to_base64(crypto::as_bytes(proof))));
+  const json::object& first = sheets.front().get_object();
+  json::object values{
+      {"title", first.at("title")},          {"date", first.at("date")},
+      {"version", std::to_string(version)},  {"version_1", version == 1 || version == kTurnoverVersion},
+      {"style", document_file("style.css")}, {"details", crypto::to_base64(crypto::as_bytes(parts.details))}};
+  add_language(values, parts.language);
+  if (!parts.report.empty())
+    values["audit"] = json::object{{"checkpoint", crypto::to_base64(crypto::as_bytes(parts.checkpoint))},
+                                   {"report", crypto::to_base64(crypto::as_bytes(parts.report))}};
+  values["sheets"] = std::move(sheets);
+  values["proofs"] = std::move(proofs);
+  return filled("page.html", std::move(values));
 }
 
 }  // namespace
@@ -262,7 +287,6 @@ VerifiedParts verify_parts(const DocumentParts& parts, const ChosenPolicy& polic
 }
 
 Result<std::string> document_page(const DocumentParts& parts, const VerifiedParts& verified) {
-  json::array proofs;
   const unsigned version =
       parts.version.value_or(std::ranges::all_of(verified.proofs, fits_version_1) ? 1U : 2U);
   const Beside beside{verified.details, parts.language, version};
@@ -273,20 +297,7 @@ Result<std::string> document_page(const DocumentParts& parts, const VerifiedPart
         version == kTurnoverVersion ? turnover_sheet(report, parts.language) : audit_sheet(report),
         final_ms(*verified.checkpoint), verified.checkpoint->checkpoint, parts.language));
   }
-  for (const std::string& proof : parts.proofs)
-    proofs.push_back(json::string(crypto::to_base64(crypto::as_bytes(proof))));
-  const json::object& first = sheets.front().get_object();
-  json::object values{
-      {"title", first.at("title")},          {"date", first.at("date")},
-      {"version", std::to_string(version)},  {"version_1", version == 1 || version == kTurnoverVersion},
-      {"style", document_file("style.css")}, {"details", crypto::to_base64(crypto::as_bytes(parts.details))}};
-  add_language(values, parts.language);
-  if (!parts.report.empty())
-    values["audit"] = json::object{{"checkpoint", crypto::to_base64(crypto::as_bytes(parts.checkpoint))},
-                                   {"report", crypto::to_base64(crypto::as_bytes(parts.report))}};
-  values["sheets"] = std::move(sheets);
-  values["proofs"] = std::move(proofs);
-  return filled("page.html", std::move(values));
+  return page_of(parts, version, std::move(sheets));
 }
 
 Result<std::string> make_document(NodeClient& client, Shell& shell, std::vector<std::string> proofs) {
@@ -308,12 +319,13 @@ Result<std::string> make_document(NodeClient& client, Shell& shell, std::vector<
   return document_page(parts, verified);
 }
 
-Result<std::string> title_extract(Shell& shell, std::vector<std::string> proofs) {
-  CIRCULA_TRY(const auto policy, chosen_policy(shell));
-  const DocumentParts parts{shell.language(), std::move(proofs), {}, {}, {}, kTitleExtractVersion};
-  const VerifiedParts verified = verify_parts(parts, policy);
-  CIRCULA_TRY(verified.verdict.result());
-  CIRCULA_TRY(auto page, document_page(parts, verified));
+Result<std::string> title_extract(Language language, NodeHistories& source,
+                                  const ledger::SubjectKey& subject) {
+  CIRCULA_TRY(const auto story, story_from_node(source, subject));
+  const DocumentParts parts{language, source.take_proofs(), {}, {}, {}, kTitleExtractVersion};
+  json::array sheets;
+  sheets.push_back(title_part(story, source.first_bundle(), source.heading().value().facts, language));
+  std::string page = page_of(parts, kTitleExtractVersion, std::move(sheets));
   if (parts.proofs.size() <= kAssetReportProofsMax && page.size() <= kDocumentBytesMax) return page;
   return error(Code::E_LIMIT, "the title's history is too long for one document; use --json");
 }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "cli/proofs/asset_report.h"
+#include "cli/proofs/node_histories.h"
 #include "cli/proofs/operation_report.h"
 #include "cli/proofs/policy_of_then.h"
 #include "cli/proofs/proof_details.h"
@@ -65,8 +66,9 @@ struct VerifiedParts {
 [[nodiscard]] Result<std::string> make_document(NodeClient& client, Shell& shell,
                                                 std::vector<std::string> proofs);
 
-// E_LIMIT if it would be too large to verify.
-[[nodiscard]] Result<std::string> title_extract(Shell& shell, std::vector<std::string> proofs);
+// E_LIMIT if it would be too large to verify. REQUIRES: `source` has a trust policy, and has read nothing.
+[[nodiscard]] Result<std::string> title_extract(Language language, NodeHistories& source,
+                                                const ledger::SubjectKey& subject);
 
 // Of an audit that ended at a final checkpoint. E_LIMIT if it would be too large to verify.
 [[nodiscard]] Result<std::string> audit_document(Shell& shell, std::string checkpoint,

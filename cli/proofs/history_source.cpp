@@ -85,8 +85,9 @@ Result<SubjectHistory> HistorySource::cut_at_block(const ledger::Bundle& bundle,
     found.current_name = organisation.profile().name();
   for (const ledger::HistoryRow& row : facts.answer) {
     if (row.log_index >= first_->block.index()) break;
-    const boost::json::object view = ledger::effect_view(row.effect);
-    found.events.push_back({row, number_at(view, "type"), object_at(view, "fields")});
+    boost::json::object view = ledger::effect_view(row.effect);
+    SubjectEvent& event = found.events.emplace_back(row, number_at(view, "type"));
+    if (boost::json::object* fields = view["fields"].if_object()) event.fields = std::move(*fields);
   }
   return found;
 }

@@ -17,7 +17,7 @@ namespace circula::cli {
 struct SubjectEvent {
   ledger::HistoryRow row;
   std::uint64_t type = 0;
-  boost::json::object fields;  // as the API shows them, without defaults
+  boost::json::object fields = {};  // as the API shows them, without defaults
 };
 
 struct SubjectHistory {
@@ -46,6 +46,7 @@ class HistorySource {
   [[nodiscard]] virtual Result<ledger::EntryProofs> entries(const EntriesQuestion& question) = 0;
 
   // These require that a history has been read.
+  [[nodiscard]] const ledger::Bundle& first_bundle() const { return first_.value(); }
   [[nodiscard]] const ledger::BlockEntry& block() const { return first_.value().block.entry; }
   [[nodiscard]] Cutoff cutoff() const { return cutoff_of(first_.value()); }
 

@@ -6,11 +6,11 @@
 #include "cli/shell/time_option.h"
 #include "client/nodes/subject_path.h"
 #include "client/nodes/subjects.h"
+#include "client/proofs/current_checkpoint.h"
 #include "client/text/json_fields.h"
 #include "crypto/encoding.h"
 #include "crypto/try.h"
 #include "ledger/format/membership.h"
-#include "ledger/proof/bundle_file.h"
 
 namespace circula::cli {
 
@@ -30,11 +30,12 @@ Result<ledger::BundleQuestion> history_question(const Arguments& arguments) {
 
 Result<SubjectHistory> NodeHistories::read(const ledger::SubjectKey& subject) {
   if (!policy_) return read_unverified(subject);
-  CIRCULA_TRY(const auto answer, proven_answer(client_, subject, question_, *policy_));
-  CIRCULA_TRY(const auto file, ledger::read_bundle(answer.bundle));
-  if (!heading_) heading_ = answer;
-  proofs_.push_back(answer.bundle);
-  return cut_at_block(file.bundle, answer.facts);
+  CIRCULA_TRY(auto fetched, current_bundle(client_, subject, question_, *policy_));
+  CIRCULA_TRY(fetched.verdict.result());
+  proofs_.push_back(std::move(fetched.text));
+  auto history = cut_at_block(*fetched.verdict.bundle, *fetched.verdict.facts);
+  if (!heading_) heading_ = answer_from(std::move(fetched.verdict), {});
+  return history;
 }
 
 std::string NodeHistories::rows_target(const ledger::SubjectKey& subject) const {

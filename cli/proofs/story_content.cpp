@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "cli/proofs/proven_pledges.h"
+#include "cli/proofs/story_rows.h"
 #include "client/text/date_text.h"
 #include "client/text/document_text.h"
 #include "client/text/end_text.h"
@@ -73,59 +74,62 @@ std::string others_text(const TitleStory& story, const NameOf& name_of) {
   return text;
 }
 
+std::string story_part_text(const StoryPart& part, const NameOf& name_of) {
+  switch (part.form) {
+    case StoryPart::Form::kText:
+      return part.text;
+    case StoryPart::Form::kQuoted:
+      return quoted_text(part.text);
+    case StoryPart::Form::kCode:
+      return code_text(part.text);
+    case StoryPart::Form::kParty:
+      break;
+  }
+  std::string party = part.now.empty() ? name_of(part.text) : renamed_text(part.text, part.name, part.now);
+  return part.share.empty() ? party : party + " " + part.share;
+}
+
 // Digests and record ids would double the length. The JSON and the extract have them.
-std::string rows_text(const json::array& rows, std::size_t margin, const NameOf& name_of) {
+std::string rows_text(const std::vector<StoryRow>& rows, std::size_t margin, const NameOf& name_of) {
   std::string text;
-  for (const json::value& item : rows) {
-    const json::object& row = object_in(item);
-    const std::string fact = text_at(row, "fact");
-    if (fact.ends_with("record") || fact == "document") continue;
+  for (const StoryRow& row : rows) {
+    if (row.fact.ends_with("record") || row.fact == "document") continue;
     std::vector<std::string> parts;
-    for (const json::value& one : array_at(row, "parts")) {
-      const json::object& part = object_in(one);
-      std::string shown = part.contains("code") ? code_text(text_at(part, "code")) : text_at(part, "text");
-      if (const json::object& party = object_at(part, "party"); !party.empty()) {
-        const std::string id = text_at(party, "id"), now = text_at(party, "now");
-        shown = now.empty() ? name_of(id) : renamed_text(id, text_at(party, "name"), now);
-      }
-      if (part.contains("quoted")) shown = quoted_text(text_at(part, "quoted"));
-      parts.push_back(part.contains("share") ? shown + " " + text_at(part, "share") : shown);
-    }
-    text += std::string(margin, ' ') + with_label(text_at(row, "label"), enumerated(parts)) + "\n";
+    for (const StoryPart& part : row.parts) parts.push_back(story_part_text(part, name_of));
+    text.append(margin, ' ').append(with_label(row.label, enumerated(parts))).append("\n");
   }
   return text;
 }
 
-std::string events_text(const json::array& events, const NameOf& name_of) {
+std::string events_text(const TitleStory& story, const StoryRows& rows, bool only_open,
+                        const NameOf& name_of) {
   std::string text;
-  for (const json::value& item : events) {
-    const json::object& event = object_in(item);
-    const std::string reference =
-        event.contains("reference") ? " " + code_text(text_at(event, "reference")) : "";
-    text += "  " + text_at(event, "minute") + "  " +
-            with_remark(text_at(event, "event") + reference, tr("entry {}", text_at(event, "entry"))) + "\n" +
-            rows_text(array_at(event, "rows"), 4, name_of);
+  for (const StoryEvent& event : story.events) {
+    if (only_open && !event.is_open) continue;
+    const std::string name = word(output_language(), "story_events", event.kind) +
+                             (event.id.empty() ? "" : " " + code_text(event.id));
+    text += "  " + minute_text(event.time_ms) + "  " + with_remark(name, tr("entry {}", event.entry)) + "\n" +
+            rows_text(rows.of(event.facts, event.entry), 4, name_of);
   }
-  return events.empty() ? "  " + term_text("none") + "\n" : text;
+  return text.empty() ? "  " + term_text("none") + "\n" : text;
 }
 
 std::string story_text(const TitleStory& story, const NameOf& name_of, const std::string& pledges) {
-  const json::object values = story_values(story, output_language());
+  const StoryRows rows(story, output_language());
   std::string text = freezes_text(story, name_of) + headline(story, name_of) + "\n";
   if (story.certificate) text += story.certificate->text(name_of) + "\n";
-  json::array notes = array_at(values, "particulars");
-  const auto is_in_sentence = [](const json::value& row) {
-    return !object_in(array_at(object_in(row), "parts").front()).contains("quoted");
-  };
-  notes.erase(std::remove_if(notes.begin(), notes.end(), is_in_sentence), notes.end());
+  std::vector<StoryRow> notes = rows.particulars();
+  // The others are in the sentences above.
+  std::erase_if(notes,
+                [](const StoryRow& row) { return row.parts.front().form != StoryPart::Form::kQuoted; });
   text += rows_text(notes, 0, name_of) + others_text(story, name_of) + pledges;
   for (const StoryRight& right : story.rights)
     text += right_heading(right.letter) + "\n" +
             (story.state == "in_force" ? tr("  Holders\n") : tr("  Last holders\n")) +
             holders_text(right.holders(), name_of);
   return text + tr("Freezes, objections, pledges, licences and requests in force\n") +
-         events_text(array_at(values, "charges"), name_of) + tr("Title history\n") +
-         events_text(array_at(values, "history"), name_of);
+         events_text(story, rows, true, name_of) + tr("Title history\n") +
+         events_text(story, rows, false, name_of);
 }
 
 json::array holders_json(const ledger::HolderShares& shares, const Aliases& aliases) {
@@ -209,12 +213,18 @@ std::string as_of_text(const Cutoff& cutoff) {
 }
 
 ProvenContent proven_content(const TitleStory& story, const Aliases& aliases, bool as_json) {
-  const NameOf name_of = [&](const std::string& id) {
+  const auto describe = [&](const std::string& id) {
     const auto name = story.names.find(id);
     if (const auto changes = story.name_changes.find(id);
         changes != story.name_changes.end() && changes->second.rbegin()->second != name->second)
       return renamed_text(id, name->second, changes->second.rbegin()->second);
     return described(id, name == story.names.end() ? "" : name->second, aliases);
+  };
+  std::map<std::string, std::string> descriptions;
+  const NameOf name_of = [&](const std::string& id) {
+    const auto [known, is_new] = descriptions.try_emplace(id);
+    if (is_new) known->second = describe(id);
+    return known->second;
   };
   const std::string about =
       story.right == 0 ? name_of(story.id) : as_sentence(right_text(story.right, name_of(story.id)));

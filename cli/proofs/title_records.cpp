@@ -16,13 +16,16 @@ namespace {
 namespace json = boost::json;
 
 // The public effects of other events already name the organisation that acted.
-constexpr std::array kSignedEvents{"transferred",     "surrendered",     "seized",  "enforced",    "pledged",
-                                   "pledge_released", "pledge_enforced", "revoked", "deregistered"};
-constexpr std::array kDecidedByAuthor{"pledge_released", "pledge_enforced", "revoked", "deregistered"};
+constexpr std::array<std::string_view, 9> kSignedEvents{"transferred",     "surrendered", "seized",
+                                                        "enforced",        "pledged",     "pledge_released",
+                                                        "pledge_enforced", "revoked",     "deregistered"};
+constexpr std::array<std::string_view, 4> kDecidedByAuthor{"pledge_released", "pledge_enforced", "revoked",
+                                                           "deregistered"};
 
 json::object body_of(const ledger::proto::Record& record) {
-  return object_at(ledger::body_view(record.type(), record.version(), crypto::as_bytes(record.body())),
-                   "fields");
+  json::object view = ledger::body_view(record.type(), record.version(), crypto::as_bytes(record.body()));
+  json::object* fields = view["fields"].if_object();
+  return fields == nullptr ? json::object() : std::move(*fields);
 }
 
 // The fields of the entry's first disclosed effect on a subject whose key has this prefix.
@@ -33,24 +36,34 @@ json::object effect_on(const ledger::ProvenEntry& entry, std::string_view prefix
   return {};
 }
 
-Result<std::string> key_owner(HistorySource& source, const std::string& key) {
-  CIRCULA_TRY(const auto* history, source.history("key/" + crypto::to_hex(crypto::as_bytes(key))));
-  return text_at(history->first(), "oid");
-}
+class KeyOwners {
+ public:
+  explicit KeyOwners(HistorySource& source) : source_(source) {}
+
+  // Valid as long as this object.
+  Result<std::string_view> of(const std::string& key) {
+    if (const auto known = owners_.find(key); known != owners_.end()) return std::string_view(known->second);
+    CIRCULA_TRY(const auto* history, source_.history("key/" + crypto::to_hex(crypto::as_bytes(key))));
+    return std::string_view(owners_[key] = text_at(history->first(), "oid"));
+  }
+
+ private:
+  HistorySource& source_;
+  std::map<std::string, std::string> owners_;
+};
 
 // Lists each organisation once. Returns the author's.
-Result<std::string> add_signers(HistorySource& source, const ledger::proto::Record& record,
-                                json::object& facts) {
-  if (!facts.contains("signers")) facts["signers"].emplace_array();
-  std::vector<std::string> keys{record.author()};
-  keys.insert(keys.end(), record.signers().begin(), record.signers().end());
-  for (const std::string& key : keys) {
-    CIRCULA_TRY(const auto oid, key_owner(source, key));
-    json::array& signers = facts["signers"].get_array();
-    if (std::ranges::count(signers, json::value(oid)) == 0) signers.emplace_back(oid);
+Result<std::string_view> add_signers(KeyOwners& owners, const ledger::proto::Record& record,
+                                     json::object& facts) {
+  json::array& signers = facts.emplace("signers", json::array()).first->value().get_array();
+  signers.reserve(signers.size() + 1 + static_cast<std::size_t>(record.signers_size()));
+  for (int at = -1; at < record.signers_size(); ++at) {
+    CIRCULA_TRY(const auto oid, owners.of(at < 0 ? record.author() : record.signers(at)));
+    const auto is_listed = [oid](const json::value& signer) { return signer.get_string() == oid; };
+    if (std::ranges::none_of(signers, is_listed)) signers.emplace_back(oid);
   }
   if (!record.on_behalf().empty()) facts["on_behalf"] = record.on_behalf();
-  return key_owner(source, record.author());
+  return owners.of(record.author());
 }
 
 void add_terms(const json::object& body, StoryEvent& event) {
@@ -68,7 +81,7 @@ void add_terms(const json::object& body, StoryEvent& event) {
 }
 
 // A request that the registrar answers later has the terms, and the signatures of the parties.
-Result<void> add_records(HistorySource& source, const std::map<std::string, std::uint64_t>& requests,
+Result<void> add_records(KeyOwners& owners, const std::map<std::string, std::uint64_t>& requests,
                          const TitleStory& story, StoryEvent& event) {
   const ledger::ProvenEntry& entry = story.entries.at(event.entry);
   json::object body = entry.record ? body_of(*entry.record) : json::object();
@@ -77,11 +90,11 @@ Result<void> add_records(HistorySource& source, const std::map<std::string, std:
       answered == requests.end() ? nullptr : &story.entries.at(answered->second);
   if (request != nullptr && request->record) {
     event.facts["request_record"] = crypto::to_hex(request->record_id.value().view());
-    CIRCULA_TRY(add_signers(source, *request->record, event.facts));
+    CIRCULA_TRY(add_signers(owners, *request->record, event.facts));
     body = body_of(*request->record);
   }
   if (entry.record) {
-    CIRCULA_TRY(const auto author, add_signers(source, *entry.record, event.facts));
+    CIRCULA_TRY(const auto author, add_signers(owners, *entry.record, event.facts));
     if (std::ranges::count(kDecidedByAuthor, event.kind) > 0) event.facts.emplace("by", author);
   }
   const auto& terms = request != nullptr ? request->record : entry.record;
@@ -94,6 +107,7 @@ Result<void> add_records(HistorySource& source, const std::map<std::string, std:
 
 Result<void> add_private_facts(HistorySource& source, const std::map<std::string, std::uint64_t>& requests,
                                TitleStory& story) {
+  KeyOwners owners(source);
   for (StoryEvent& event : story.events) {
     const ledger::ProvenEntry& entry = story.entries.at(event.entry);
     if (entry.record_id) event.facts["record"] = crypto::to_hex(entry.record_id->view());
@@ -107,7 +121,7 @@ Result<void> add_private_facts(HistorySource& source, const std::map<std::string
       if (fields.empty()) event.facts["undisclosed"] = true;
     }
     if (std::ranges::count(kSignedEvents, event.kind) == 0) continue;
-    CIRCULA_TRY(add_records(source, requests, story, event));
+    CIRCULA_TRY(add_records(owners, requests, story, event));
   }
   return {};
 }

@@ -28,7 +28,8 @@ enum : std::uint16_t {
 // The listed fields that are present, each under its first name.
 json::object facts_from(const json::object& fields,
                         std::initializer_list<std::pair<std::string_view, std::string_view>> names) {
-  json::object facts;
+  constexpr std::size_t kUsualFacts = 8;
+  json::object facts(kUsualFacts);
   for (const auto& [name, field] : names) copy_fact(facts, name, fields, field);
   return facts;
 }
@@ -255,7 +256,8 @@ class StoryReader {
   // Proves the time of each event, and adds the contents of the records.
   Result<void> add_entries(const SubjectHistory& entries) {
     const auto listed = ever_listed(entries, "title_requests");
-    EntriesQuestion question{{}, ledger::EntryDetail::kRecords, story_.cutoff.height};
+    EntriesQuestion question{
+        {}, ledger::EntryDetail::kRecords, story_.cutoff.height, "seizure,title_request"};
     for (const auto& [id, entry] : listed) {
       question.indexes.insert(entry);
       if (std::ranges::count(array_at(entries.last(), "title_requests"), json::value(id)) > 0)
@@ -312,12 +314,15 @@ class StoryReader {
   }
 
   Result<void> add_names() {
+    constexpr std::string_view kNamingFacts[] = {"by",     "source",   "from",      "holder",
+                                                 "lender", "licensee", "registrar", "on_behalf"};
     std::set<std::string> ids{story_.id};
     for (const auto& [id, applicant] : story_.others) ids.insert({id, applicant});
     for (const StoryEvent& event : story_.events) {
-      for (const char* name :
-           {"by", "source", "from", "holder", "lender", "licensee", "registrar", "on_behalf"})
-        ids.insert(text_at(event.facts, name));
+      for (const auto& fact : event.facts) {
+        if (std::ranges::contains(kNamingFacts, std::string_view(fact.key())))
+          ids.insert(scalar_text(fact.value()));
+      }
       for (const json::value& holder : array_at(event.facts, "to"))
         ids.insert(text_at(object_in(holder), "oid"));
       for (const json::value& signer : array_at(event.facts, "signers")) ids.emplace(signer.get_string());

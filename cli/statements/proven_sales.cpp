@@ -60,7 +60,7 @@ class SalesReader {
  private:
   // Visits and forgets each sale as soon as it is whole.
   Result<void> read(const SaleEntries& entries) {
-    EntriesQuestion question{{}, ledger::EntryDetail::kEffects};
+    EntriesQuestion question{{}, ledger::EntryDetail::kEffects, {}, "event,income"};
     std::map<ledger::ShortId, std::uint64_t> last_entries;
     for (const auto& [index, event] : entries) {
       question.indexes.insert(index);

@@ -25,9 +25,10 @@ Result<ledger::EntryProofs> checked_entries(NodeClient& client, std::string_view
 using Indexes = std::ranges::subrange<std::set<std::uint64_t>::const_iterator>;
 
 // Asks for as many of the indexes as fit into one request.
-std::string receipts_target(ledger::EntryDetail detail, Indexes indexes,
+std::string receipts_target(const EntriesQuestion& question, Indexes indexes,
                             std::optional<std::uint64_t> height) {
-  std::string target = "/v1/receipts?with=" + std::string(ledger::to_string(detail));
+  std::string target = "/v1/receipts?with=" + std::string(ledger::to_string(question.detail));
+  if (!question.kinds.empty()) target += "&kind=" + std::string(question.kinds);
   if (height) target += "&height=" + std::to_string(*height);
   if (indexes.empty()) return target;
   return fmt::format("{}&entries={}", target,
@@ -62,12 +63,11 @@ Result<void> each_proven_entries(NodeClient& client, const EntriesQuestion& ques
     const Indexes later(std::ranges::next(next, ledger::kEntryProofsMax, end), end);
     const auto count = static_cast<std::size_t>(std::distance(next, later.begin()));
     const auto check = [&](const std::string& text) {
-      if (was_whole && !later.empty()) client.read_ahead(receipts_target(question.detail, later, {}));
+      if (was_whole && !later.empty()) client.read_ahead(receipts_target(question, later, {}));
       return checked_entries(client, text, policy);
     };
     auto response = fetch_checked(
-        client, receipts_target(question.detail, {next, end}, needs_block ? question.height : std::nullopt),
-        check);
+        client, receipts_target(question, {next, end}, needs_block ? question.height : std::nullopt), check);
     if (!response && response.error().code == Code::E_NO_ROUTE)
       return error(
           Code::E_NO_ROUTE,

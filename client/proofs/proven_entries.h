@@ -13,6 +13,7 @@ struct EntriesQuestion {
   std::set<std::uint64_t> indexes;
   ledger::EntryDetail detail{};
   std::optional<std::uint64_t> height = {};  // of a further block
+  std::string_view kinds = {};  // of the subjects whose effects are wanted, with commas; empty: all
 };
 
 // Receives each response in log order, with its text for a document.

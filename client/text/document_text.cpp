@@ -4,7 +4,6 @@
 #include <deque>
 #include <kainjow/mustache.hpp>
 #include <optional>
-#include <ranges>
 
 #include "client/text/amount.h"
 #include "client/text/web_files.h"
@@ -48,11 +47,10 @@ class JsonContext final : public mustache::basic_context<std::string> {
 
   // `path` has dots between its names.
   static const json::value* member(const json::value* value, std::string_view path) {
-    for (const auto name : std::views::split(path, '.')) {
-      if (value == nullptr || !value->is_object()) return nullptr;
-      value = value->get_object().if_contains(std::string_view(name));
-    }
-    return value;
+    if (value == nullptr || !value->is_object()) return nullptr;
+    const std::size_t dot = path.find('.');
+    value = value->get_object().if_contains(path.substr(0, dot));
+    return dot == std::string_view::npos ? value : member(value, path.substr(dot + 1));
   }
 
   // Only what the renderer looks at itself: a text, a truth value, or the length of a list.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <unordered_map>
 
 #include "crypto/encoding.h"
 #include "ledger/format/json_field.h"
@@ -37,8 +38,9 @@ class View {
   explicit View(const JsonViewOptions& options) : options_(options) {}
 
   [[nodiscard]] json::object message(const Message& message) const {
-    json::object object;
+    constexpr int kUsualFields = 8;
     const google::protobuf::Descriptor& type = *message.GetDescriptor();
+    json::object object(static_cast<std::size_t>(std::min(type.field_count(), kUsualFields)));
     for (int i = 0; i < type.field_count(); ++i) {
       const FieldDescriptor& field = *type.field(i);
       if (field.is_repeated()) {
@@ -51,6 +53,15 @@ class View {
   }
 
  private:
+  // Finding it takes longer than rendering the field.
+  [[nodiscard]] BytesForm form_of(const FieldDescriptor& field) const {
+    if (!options_.kinds.empty()) return bytes_form(field, options_);
+    thread_local std::unordered_map<const FieldDescriptor*, BytesForm> forms;
+    const auto [known, is_new] = forms.try_emplace(&field);
+    if (is_new) known->second = bytes_form(field, options_);
+    return known->second;
+  }
+
   [[nodiscard]] bool is_shown(const Message& message, const FieldDescriptor& field) const {
     return message.GetReflection()->HasField(message, &field) ||
            (options_.with_defaults && !field.has_presence());
@@ -103,7 +114,7 @@ class View {
         const std::string text = one ? reflection.GetString(message, &field)
                                      : reflection.GetRepeatedString(message, &field, index);
         return field.type() == FieldDescriptor::TYPE_BYTES
-                   ? bytes_text(text, bytes_form(field, options_), options_.kind_of)
+                   ? bytes_text(text, form_of(field), options_.kind_of)
                    : json::string(text);
       }
       case FieldDescriptor::CPPTYPE_MESSAGE:

@@ -88,20 +88,26 @@ Result<void> read_effects(ProofFields& fields, const Digest& root, ProvenEntry& 
   return {};
 }
 
-Result<void> read_record(ProofFields& fields, const RecordEntry& entry, ProvenEntry& proven) {
-  Receipt receipt;
+// `receipt` is that of the last disclosed record.
+Result<void> read_record(ProofFields& fields, const RecordEntry& entry, Receipt& receipt,
+                         ProvenEntry& proven) {
   receipt.record = fields.base64("record");
   if (receipt.record.empty()) return {};
   if (crypto::leaf_hash(receipt.record) != entry.record_id) return entries_mismatch();
   CIRCULA_TRY(auto record, parse_canonical<proto::Record>(receipt.record, Code::E_PROOF));
-  const ProofFields envelope = fields.object("envelope");
-  CIRCULA_TRY(read_signatures(envelope, envelope.has("sm3_root"), receipt));
+  if (fields.has("paths") && !receipt.signatures.empty()) {
+    read_paths(fields.object("paths"), receipt);
+  } else {
+    const ProofFields envelope = fields.object("envelope");
+    receipt.signatures.clear();
+    CIRCULA_TRY(read_signatures(envelope, envelope.has("sm3_root"), receipt));
+  }
   CIRCULA_TRY(check_signatures(receipt, entry, record));
   proven.record = std::move(record);
   return {};
 }
 
-Result<ProvenEntry> read_entry(ProofFields& fields, ByteView bytes, EntryDetail detail) {
+Result<ProvenEntry> read_entry(ProofFields& fields, ByteView bytes, EntryDetail detail, Receipt& receipt) {
   const auto entry = decode_entry(bytes);
   if (!entry || std::holds_alternative<BlockEntry>(*entry)) return entries_mismatch();
   ProvenEntry proven;
@@ -115,9 +121,11 @@ Result<ProvenEntry> read_entry(ProofFields& fields, ByteView bytes, EntryDetail 
   const Digest& root = record != nullptr ? record->effects_root
                        : due != nullptr  ? due->effects_root
                                          : std::get<GenesisEntry>(*entry).effects_root;
-  CIRCULA_TRY(read_effects(fields, root, proven));
+  if (fields.has("effects")) {
+    CIRCULA_TRY(read_effects(fields, root, proven));
+  }
   if (detail == EntryDetail::kRecords && record != nullptr) {
-    CIRCULA_TRY(read_record(fields, *record, proven));
+    CIRCULA_TRY(read_record(fields, *record, receipt, proven));
   }
   return proven;
 }
@@ -139,6 +147,7 @@ Result<EntryProofs> read_members(ProofFields fields) {
       return entries_mismatch();
     proofs.blocks[block->height] = by_index[block->first + block->entries] = *block;
   }
+  Receipt receipt;
   for (ProofFields& one : fields.objects("entries")) {
     const std::uint64_t index = one.number("index");
     const Bytes bytes = one.base64("entry");
@@ -146,7 +155,7 @@ Result<EntryProofs> read_members(ProofFields fields) {
     if (block == by_index.end() || block->second.first > index ||
         !leaves.emplace(index, crypto::leaf_hash(bytes)).second)
       return entries_mismatch();
-    CIRCULA_TRY(auto proven, read_entry(one, bytes, proofs.detail));
+    CIRCULA_TRY(auto proven, read_entry(one, bytes, proofs.detail, receipt));
     proven.height = block->second.height;
     proven.time_ms = block->second.time_ms;
     proofs.entries.emplace(index, std::move(proven));

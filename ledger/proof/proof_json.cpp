@@ -88,6 +88,7 @@ Result<json::value> parse_proof_text(std::string_view text) {
   json::parse_options options;
   options.max_depth = kProofJsonDepthMax;
   json::parser parser({}, options);
+  parser.reset(json::make_shared_resource<json::monotonic_resource>());
   json::error_code failed;
   const std::size_t read = parser.write_some(text, failed);
   if (!failed && read < text.size()) failed = json::error::extra_data;

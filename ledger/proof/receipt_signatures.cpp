@@ -78,6 +78,26 @@ json::object signatures_json(const Receipt& receipt) {
   return envelope;
 }
 
+bool shares_signatures(const Receipt& receipt, const Receipt& previous) {
+  const auto is_same = [](const Receipt::Signed& one, const Receipt::Signed& other) {
+    return one.key == other.key && std::ranges::equal(one.signature.view(), other.signature.view());
+  };
+  return receipt.envelope_root == previous.envelope_root &&
+         std::ranges::equal(receipt.signatures, previous.signatures, is_same);
+}
+
+json::object paths_json(const Receipt& receipt) {
+  json::object paths;
+  paths["path"] = json_path(receipt.envelope_path);
+  if (receipt.has_sm2_signature()) paths["sm3_path"] = json_path(receipt.sm3.path);
+  return paths;
+}
+
+void read_paths(ProofFields paths, Receipt& receipt) {
+  receipt.envelope_path = paths.path("path");
+  if (receipt.has_sm2_signature()) receipt.sm3.path = paths.path("sm3_path");
+}
+
 Result<void> read_signatures(ProofFields envelope, bool is_sm2, Receipt& receipt) {
   receipt.chain_id = envelope.hex<Digest>("chain_id");
   receipt.envelope_records = static_cast<std::uint32_t>(envelope.number("records"));

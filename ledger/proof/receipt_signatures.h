@@ -26,6 +26,13 @@ class EnvelopeSignatures {
 
 [[nodiscard]] boost::json::object signatures_json(const Receipt& receipt);
 [[nodiscard]] Result<void> read_signatures(ProofFields envelope, bool is_sm2, Receipt& receipt);
+
+// In entry proofs, a record that shares the envelope and the signers of the one before it has only its paths.
+[[nodiscard]] bool shares_signatures(const Receipt& receipt, const Receipt& previous);
+[[nodiscard]] boost::json::object paths_json(const Receipt& receipt);
+// `receipt` has the signatures of the record before.
+void read_paths(ProofFields paths, Receipt& receipt);
+
 // REQUIRES: `record` is the parsed `receipt.record`, and has the entry's record id.
 [[nodiscard]] Result<UserMessage> check_signatures(const Receipt& receipt, const RecordEntry& entry,
                                                    const proto::Record& record);

@@ -1,5 +1,6 @@
 #include "node/api/readable.h"
 
+#include "crypto/try.h"
 #include "node/api/parameters.h"
 #include "node/api/stored_body.h"
 #include "node/api/views.h"
@@ -37,22 +38,27 @@ bool is_about_decisions(const ledger::proto::Record& record) {
 
 ledger::Result<FoundRecord> find_record(const Backend& backend, std::uint64_t index,
                                         ledger::EnvelopePtr body) {
-  auto row = backend.index().entry(index);
-  if (!row) return row.error();
-  const auto entry = *row ? record_entry(**row) : std::nullopt;
+  CIRCULA_TRY(auto row, backend.index().entry(index));
+  return record_in(backend, index, std::move(row).value_or(ledger::proto::IndexedEntry()), std::move(body));
+}
+
+ledger::Result<FoundRecord> record_in(const Backend& backend, std::uint64_t index,
+                                      ledger::proto::IndexedEntry row, ledger::EnvelopePtr body) {
+  const auto entry = record_entry(row);
   if (!entry) return error(Code::E_NOT_FOUND, "there is no such record");
   if (!body || body->body_hash() != entry->body_hash) {
-    auto stored = stored_body(backend, (*row)->height(), (*row)->body());
+    auto stored = stored_body(backend, row.height(), row.body());
     if (!stored) return stored.error();
     body = std::move(*stored);
   }
   if (entry->position >= body->records().size()) {
     return error(Code::E_STORAGE_CORRUPT, UserMessage("the stored envelope does not match entry {}", index));
   }
-  return FoundRecord{index, std::move(**row), *entry, std::move(body)};
+  return FoundRecord{index, std::move(row), *entry, std::move(body)};
 }
 
 bool may_read_record(const Backend& backend, const Caller& caller, const FoundRecord& found) {
+  if (caller.reads_everything()) return true;
   const ledger::proto::Record& fields = found.record().fields;
   return is_about_decisions(fields) ? !caller.oid().empty()
                                     : caller.may_read(parties_of_record(backend, fields, found.row));

@@ -27,6 +27,10 @@ struct FoundRecord {
 // decoded body. E_NOT_FOUND if the entry is not a record's.
 [[nodiscard]] ledger::Result<FoundRecord> find_record(const Backend& backend, std::uint64_t index,
                                                       ledger::EnvelopePtr body);
+// The same for an entry that has been read.
+[[nodiscard]] ledger::Result<FoundRecord> record_in(const Backend& backend, std::uint64_t index,
+                                                    ledger::proto::IndexedEntry row,
+                                                    ledger::EnvelopePtr body);
 
 [[nodiscard]] bool may_read_record(const Backend& backend, const Caller& caller, const FoundRecord& found);
 

@@ -29,6 +29,7 @@ struct ReceiptsQuery {
   std::set<std::uint64_t> indexes;
   std::set<std::uint64_t> heights;
   EntryDetail detail{};
+  std::set<ledger::SubjectKind> kinds;  // of the effects; empty: all
 };
 
 ledger::Result<ReceiptsQuery> parse_receipts_query(const Request& request) {
@@ -45,6 +46,13 @@ ledger::Result<ReceiptsQuery> parse_receipts_query(const Request& request) {
   }
   if ((query.indexes.empty() && query.heights.empty()) || query.indexes.size() > ledger::kEntryProofsMax)
     return error(Code::E_REQUEST, UserMessage("specify 1 to {} entries", ledger::kEntryProofsMax), "entries");
+  const std::string kinds(request.query_value("kind").value_or(""));
+  for (const auto name : std::views::split(kinds, ',')) {
+    const auto kind = ledger::find_kind(std::string(std::from_range, name) + "/");
+    if (!kind)
+      return error(Code::E_REQUEST, "kind must be a subject kind such as order, contract or listing", "kind");
+    query.kinds.insert(*kind);
+  }
   const std::string with(request.query_value("with").value_or("records"));
   for (const EntryDetail detail :
        {EntryDetail::kBlocks, EntryDetail::kTimes, EntryDetail::kEffects, EntryDetail::kRecords}) {
@@ -57,31 +65,35 @@ ledger::Result<ReceiptsQuery> parse_receipts_query(const Request& request) {
 // Renders entries for one caller. Pass them in log order, so that each envelope is decoded once.
 class EntryDisclosure {
  public:
-  EntryDisclosure(const Context& context, const Request& request, EntryDetail detail)
+  EntryDisclosure(const Context& context, const Request& request, const ReceiptsQuery& query)
       : backend_(context.backend),
         caller_(Caller::of(backend_, request.caller)),
         withheld_(texts_withheld_from(context, request.caller)),
-        detail_(detail),
+        detail_(query.detail),
+        kinds_(query.kinds),
         seeds_(backend_) {}
 
   [[nodiscard]] bool is_full() const { return bytes_ >= kReceiptsBytesMax; }
 
-  ledger::Result<json::object> of(std::uint64_t index, const ledger::proto::IndexedEntry& row) {
+  ledger::Result<json::object> of(std::uint64_t index, ledger::proto::IndexedEntry row) {
     json::object entry{{"index", number_text(index)},
                        {"entry", ledger::json_base64(crypto::as_bytes(row.entry()))}};
     if (detail_ == EntryDetail::kTimes) return entry;
+    const bool has_effects =
+        kinds_.empty() ||
+        std::ranges::any_of(row.effects(), std::bind_front(&EntryDisclosure::is_wanted, this));
     bytes_ += row.ByteSizeLong();
     if (!record_entry(row)) {
       CIRCULA_TRY(const auto seed, seeds_.salt_seed(row));
-      entry["effects"] = effects(row, seed, false);
+      if (has_effects) entry["effects"] = effects(row, seed, false);
       return entry;
     }
-    CIRCULA_TRY(const auto found, find_record(backend_, index, body_));
+    CIRCULA_TRY(const auto found, record_in(backend_, index, std::move(row), body_));
     if (body_ != found.body) signatures_.reset();
     body_ = found.body;
     const crypto::ByteView record = found.record().bytes;
     const bool is_readable = may_read_record(backend_, caller_, found);
-    entry["effects"] = effects(row, record, is_readable);
+    if (has_effects) entry["effects"] = effects(found.row, record, is_readable);
     if (detail_ != EntryDetail::kRecords) return entry;
     entry["record"] = "";
     if (!is_readable || is_withheld(record)) return entry;
@@ -89,12 +101,21 @@ class EntryDisclosure {
     if (!signatures_) signatures_.emplace(backend_.genesis().chain_id(), *body_);
     signatures_->add_to(receipt, found.entry.position);
     entry["record"] = ledger::json_base64(record);
-    entry["envelope"] = ledger::signatures_json(receipt);
+    if (ledger::shares_signatures(receipt, previous_)) {
+      entry["paths"] = ledger::paths_json(receipt);
+    } else {
+      entry["envelope"] = ledger::signatures_json(receipt);
+    }
+    previous_ = std::move(receipt);
     bytes_ += record.size();
     return entry;
   }
 
  private:
+  [[nodiscard]] bool is_wanted(const ledger::proto::IndexedEffect& effect) const {
+    return kinds_.empty() || kinds_.contains(ledger::kind_of(effect.subject()));
+  }
+
   [[nodiscard]] bool is_withheld(crypto::ByteView bytes) const {
     return withheld_ && withheld_->occur_in(crypto::as_text(bytes));
   }
@@ -107,8 +128,9 @@ class EntryDisclosure {
     for (const ledger::proto::IndexedEffect& effect : row.effects()) {
       const auto number = static_cast<std::uint16_t>(list.size());
       const crypto::ByteView bytes = crypto::as_bytes(effect.effect());
-      const bool is_readable = reads_record ? may_see_effect(caller_, effect.subject(), bytes)
-                                            : may_follow(backend_, caller_, effect.subject());
+      const bool is_readable =
+          is_wanted(effect) && (reads_record ? may_see_effect(caller_, effect.subject(), bytes)
+                                             : may_follow(backend_, caller_, effect.subject()));
       if (is_readable && !is_withheld(bytes))
         list.push_back(json::object{{"subject", effect.subject()},
                                     {"salt", salts.text(number)},
@@ -124,9 +146,11 @@ class EntryDisclosure {
   Caller caller_;
   std::shared_ptr<const WithheldTexts> withheld_;
   EntryDetail detail_;
+  std::set<ledger::SubjectKind> kinds_;
   EffectProofs seeds_;
   ledger::EnvelopePtr body_;
   std::optional<ledger::EnvelopeSignatures> signatures_;  // of body_
+  ledger::Receipt previous_;                              // of the last disclosed record
   std::size_t bytes_ = 0;
 };
 
@@ -144,14 +168,14 @@ Answer prove_entries(const Context& context, const Request& request, ReceiptsQue
   if (!note) return until_new_voters_sign(note.error());
   const std::uint64_t size = crypto::Checkpoint::parse(crypto::Note::parse(*note).value().text).value().size;
   const ledger::LogIndex& log = context.backend.index();
-  EntryDisclosure disclosure(context, request, query.detail);
+  EntryDisclosure disclosure(context, request, query);
   std::vector<std::uint64_t> leaves;
   json::array entries, blocks;
   std::uint64_t covered = 0;  // the entries below it are in the blocks found so far
   for (const std::uint64_t index : query.indexes) {
     if (disclosure.is_full()) break;
     if (index < covered) continue;
-    CIRCULA_TRY(const auto row, final_entry(log, index, size));
+    CIRCULA_TRY(auto row, final_entry(log, index, size));
     if (row.entry().starts_with(static_cast<char>(ledger::BlockEntry::kTag)))
       return error(Code::E_REQUEST, UserMessage("entry {} closes a block; request it with height", index),
                    "entries");
@@ -161,7 +185,7 @@ Answer prove_entries(const Context& context, const Request& request, ReceiptsQue
       covered = block ? block->size_after() - 1 : 0;
       continue;
     }
-    CIRCULA_TRY(auto entry, disclosure.of(index, row));
+    CIRCULA_TRY(auto entry, disclosure.of(index, std::move(row)));
     entries.push_back(std::move(entry));
     leaves.push_back(index);
   }
@@ -215,6 +239,7 @@ Routes receipt_routes(const ContextPtr& context) {
            with_witness_parameters(
                {{"entries", "up to 400 comma-separated log indexes"},
                 {"with", "blocks, times, effects or records (default); each includes the ones before it"},
+                {"kind", "disclose only effects on subjects of these comma-separated kinds"},
                 {"height", "a further block to prove", "Decimal"}}),
            {},
            {Code::E_FINALITY_STALLED, Code::E_WITHHELD}}};

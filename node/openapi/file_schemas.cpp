@@ -27,9 +27,10 @@ Schema receipt_schema() {
 Schema entry_proofs_schema() {
   const Schema effect = any_of({object({has("subject", text()), has("salt", hex()), has("effect", base64())}),
                                 object({has("withheld", hex())})});
-  const Schema entry =
-      object({has("index", decimal()), has("entry", base64()), may_have("effects", list_of(effect)),
-              may_have("record", base64()), may_have("envelope", envelope_schema())});
+  const Schema paths = object({has("path", hash_path()), may_have("sm3_path", hash_path())});
+  const Schema entry = object({has("index", decimal()), has("entry", base64()),
+                               may_have("effects", list_of(effect)), may_have("record", base64()),
+                               may_have("envelope", envelope_schema()), may_have("paths", paths)});
   return object("Log entries under one checkpoint",
                 {has("format", word_of({"circula-entries-1"})),
                  has("with", word_of({"blocks", "times", "effects", "records"})),

@@ -170,6 +170,27 @@ TEST_F(TitleStories, show_the_price_and_all_signers_of_a_transfer_to_its_parties
           {"history", asset(), "--right", "O", "--as-of", std::to_string(chain.ledger().position().height)});
 }
 
+TEST_F(TitleStories, tell_the_signers_of_transfers_in_one_envelope_apart) {
+  std::vector<made::RecordSpec> records;
+  for (const std::string buyer : {"vendor-b", "vendor-b", "buyer"}) {
+    const ledger::proto::Rights body = made::transfer_body(chain, asset_, "provider", {{buyer, 10}}, 10);
+    records.push_back(
+        made::with_registrar(chain, made::spec("provider.cdo", made::kRights, body, {buyer + ".cdo"})));
+  }
+  (void)chain.execute({chain.envelope(records)});
+  std::vector<json::value> buyers;
+  for (const json::value& event : history("regulator", asset())) {
+    if (event.at("event") != "transferred") continue;
+    for (const json::value& signer : event.at("signers").as_array()) {
+      if (signer != json::value(chain.oid("provider")) && signer != json::value(chain.oid("registrar")))
+        buyers.push_back(signer);
+    }
+  }
+  const json::value vendor(chain.oid("vendor-b"));
+  EXPECT_EQ(buyers, (std::vector{vendor, vendor, json::value(chain.oid("buyer"))}));
+  as("regulator", {"verify", extract("regulator", "batched.en", {"history", asset()})});
+}
+
 TEST_F(TitleStories, are_the_same_in_both_commands_and_in_the_extract) {
   chain.must(made::spec("provider", made::kLicence, made::licence_body(chain, asset_, "buyer"), {"buyer"}));
   transfer_in_two_steps();

@@ -310,6 +310,37 @@ TEST_F(ApiRecords, many_entries_are_proven_together_and_only_parties_receive_the
   EXPECT_EQ(get("/v1/receipts", "").code(), "E_REQUEST");
 }
 
+TEST_F(ApiRecords, entry_proofs_have_shared_signatures_once_and_only_the_effects_that_were_asked_for) {
+  const auto envelope = chain.envelope({registration("one", 500), registration("two", 501)});
+  (void)backend.run({envelope});
+  const crypto::Policy policy = ledger::make_policy(chain.genesis());
+  const std::uint64_t first = backend.index().record(envelope->records()[0].id).value().value();
+  const std::string target = fmt::format("/v1/receipts?entries={},{}&kind=", first, first + 1);
+  const Reply reply = get(target + "org", "exchange");
+  const auto verdict = ledger::verify_entry_proofs(reply.body, policy);
+  ASSERT_TRUE(verdict.good()) << reply.body;
+  const ledger::ProvenEntry& second = verdict.proofs->entries.at(first + 1);
+  EXPECT_EQ(second.record.value().body(), envelope->records()[1].fields.body());
+  std::set<ledger::SubjectKind> disclosed;
+  for (const ledger::Receipt::Effect& effect : second.effects) {
+    if (!effect.withheld) disclosed.insert(ledger::kind_of(effect.subject));
+  }
+  EXPECT_EQ(disclosed, std::set{ledger::SubjectKind::kOrg});
+
+  boost::json::value file = boost::json::parse(reply.body);
+  boost::json::array& entries = file.at("entries").as_array();
+  EXPECT_FALSE(entries[1].as_object().contains("envelope"));
+  entries[1].at("paths").at("path") = entries[0].at("envelope").at("path");
+  EXPECT_FALSE(ledger::verify_entry_proofs(boost::json::serialize(file), policy).good());
+  file = boost::json::parse(reply.body);
+  file.at("entries").at(0).at("record") = "";
+  EXPECT_FALSE(ledger::verify_entry_proofs(boost::json::serialize(file), policy).good())
+      << "no signatures at all";
+
+  EXPECT_EQ(get(target + "seizure", "exchange").body.find("effects"), std::string::npos);
+  EXPECT_EQ(get(target + "nonsense", "exchange").code(), "E_REQUEST");
+}
+
 // The last checkpoint before a change of the voters says nothing to those who know the new ones only.
 TEST_F(ApiRecords, a_receipt_waits_for_the_first_checkpoint_of_new_voters) {
   backend.cosigners = {2};  // no voter any more

@@ -74,7 +74,7 @@ async function locateMissing(node: LedgerNode, sales: PartialSales): Promise<Sal
 /** `indexes` must ascend. A large response ends early. */
 async function* provenEntries(node: LedgerNode, policy: string, indexes: readonly bigint[]) {
   for (let next = 0; next < indexes.length;) {
-    const path = `/v1/receipts?with=effects&entries=${indexes.slice(next, next + entryProofsMax).join()}`;
+    const path = `/v1/receipts?with=effects&kind=event,income&entries=${indexes.slice(next, next + entryProofsMax).join()}`;
     const { entries = [] } = await readCurrentProof(node, policy, path, async (file) => {
       const { facts } = verifyEntryProofs(file, parsePolicy(policy), "effects");
       return { entries: facts?.entries, position: positionOf(facts) };

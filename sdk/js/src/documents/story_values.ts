@@ -1,4 +1,4 @@
-// A title's story as labelled rows, for title.html and the web UI. cli/proofs/story_values.cpp must produce the same.
+// A title's story as labelled rows, for title.html and the web UI. cli/proofs/story_rows.cpp must produce the same.
 import type { StoryFacts } from "../content/story_event.ts";
 import type { Fields } from "../content/story_source.ts";
 import type { TitleStory } from "../content/title_story.ts";

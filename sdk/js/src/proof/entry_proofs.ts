@@ -10,7 +10,7 @@ import { verifyFinalNote } from "./final_note.ts";
 import { Members } from "./members.ts";
 import { parseProofText } from "./proof_text.ts";
 import { checkSignatures, type RecordEffect, recordFields } from "./receipt.ts";
-import { readEnvelope } from "./receipt_file.ts";
+import { type Receipt, readEnvelope } from "./receipt_file.ts";
 import { decodeEffect, saltedEffectLeaf } from "./subject.ts";
 import { contradiction, judge, reading, type Verdict } from "./verdict.ts";
 
@@ -77,6 +77,7 @@ function readEntryProofs(text: string, level: Level = "records") {
     leaves.push([Number(indexOf(block)), leafHash(bytes)]);
     return block;
   });
+  const readRecord = recordReader();
   const entries = listed.map((one): ProvenEntry => {
     const index = one.number("index");
     const bytes = one.base64("entry");
@@ -84,7 +85,7 @@ function readEntryProofs(text: string, level: Level = "records") {
     const block = blocks.find((each) => each.first <= index && index < indexOf(each));
     if (!block || entry.kind === "block") throw mismatch();
     leaves.push([Number(index), leafHash(bytes)]);
-    const effects = readEffects(one, entry.effects_root);
+    const effects = one.has("effects") ? readEffects(one, entry.effects_root) : [];
     return {
       index,
       timeMs: block.time_ms,
@@ -140,11 +141,26 @@ function readEffects(entry: Members, root: Uint8Array): RecordEffect[] {
   throw contradiction("the effects do not match the entry's effects root");
 }
 
-function readRecord(members: Members, entry: RecordEntry): Pick<ProvenEntry, "recordId" | "record"> {
-  const bytes = members.base64("record");
-  if (bytes.length === 0) return { recordId: entry.record_id };
-  if (!equalBytes(leafHash(bytes), entry.record_id)) throw mismatch();
-  const record = recordFields(bytes);
-  checkSignatures({ record: bytes, envelope: readEnvelope(members.object("envelope")) }, entry, record);
-  return { recordId: entry.record_id, record };
+/** A record has only its paths if it shares the envelope and the signers of the last disclosed one. */
+function recordReader() {
+  let envelope: Receipt["envelope"] | undefined;
+  return (members: Members, entry: RecordEntry): Pick<ProvenEntry, "recordId" | "record"> => {
+    const bytes = members.base64("record");
+    if (bytes.length === 0) return { recordId: entry.record_id };
+    if (!equalBytes(leafHash(bytes), entry.record_id)) throw mismatch();
+    const record = recordFields(bytes);
+    if (envelope && members.has("paths")) {
+      const paths = members.object("paths");
+      const { sm3Tree } = envelope;
+      envelope = {
+        ...envelope,
+        path: paths.path("path"),
+        ...(sm3Tree && { sm3Tree: { ...sm3Tree, path: paths.path("sm3_path") } }),
+      };
+    } else {
+      envelope = readEnvelope(members.object("envelope"));
+    }
+    checkSignatures({ record: bytes, envelope }, entry, record);
+    return { recordId: entry.record_id, record };
+  };
 }

@@ -10,7 +10,7 @@ const vector = (name: string) =>
 const policy = vector("policy.txt");
 const proofsOf = (name: string) => readDocument(vector(`${name}.v5.html`))?.proofs ?? [];
 
-test.each(["whole.en", "whole.zh", "stranger.en", "frozen.en", "dated.en", "renamed.en"])(
+test.each(["whole.en", "whole.zh", "stranger.en", "frozen.en", "dated.en", "renamed.en", "batched.en"])(
   "the extract %s is rendered as the command line does",
   (name) => {
     const page = vector(`${name}.v5.html`);
@@ -18,6 +18,15 @@ test.each(["whole.en", "whole.zh", "stranger.en", "frozen.en", "dated.en", "rena
     expect(verify(page, policy).verified).toBe(true);
   },
 );
+
+test("a record that shares the signatures of the one before must be in their envelope", () => {
+  const file = JSON.parse(proofsOf("batched.en").find((one) => one.includes("circula-entries-1")) ?? "");
+  const sharing = file.entries.filter(({ paths }) => paths);
+  expect(sharing).toHaveLength(1);
+  expect(verifyEntries(JSON.stringify(file), policy).verified).toBe(true);
+  sharing[0].paths.path.reverse();
+  expect(verifyEntries(JSON.stringify(file), policy).verified).toBe(false);
+});
 
 test.each(["objection/", "reg_order/", "pledged/", "data/", "circula-entries-1"])(
   "an extract needs the proofs of %s",
