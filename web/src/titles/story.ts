@@ -106,7 +106,11 @@ class ProvenSource implements Source {
     while (found.length < indexes.length) {
       const wanted = indexes.slice(found.length, found.length + entryProofsMax);
       const { entries = [] } = await this.#check(
-        fetchProof(`/v1/receipts?kind=seizure,title_request&entries=${wanted.join()}`, this.#signal, checkEntries),
+        fetchProof(
+          `/v1/receipts?kind=seizure,title_request&entries=${wanted.join()}`,
+          this.#signal,
+          checkEntries,
+        ),
         ({ checked: { entries: given = [] } }) =>
           given.length > 0 && given.every(({ index }, at) => index === wanted[at]),
       );
