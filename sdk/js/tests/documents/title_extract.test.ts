@@ -21,7 +21,7 @@ test.each(["whole.en", "whole.zh", "stranger.en", "frozen.en", "dated.en", "rena
 
 test("a record that shares the signatures of the one before must be in their envelope", () => {
   const file = JSON.parse(proofsOf("batched.en").find((one) => one.includes("circula-entries-1")) ?? "");
-  const sharing = file.entries.filter(({ paths }) => paths);
+  const sharing = file.entries.filter((entry: object) => "paths" in entry);
   expect(sharing).toHaveLength(1);
   expect(verifyEntries(JSON.stringify(file), policy).verified).toBe(true);
   sharing[0].paths.path.reverse();
