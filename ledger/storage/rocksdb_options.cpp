@@ -12,18 +12,18 @@ namespace {
 
 struct TableTuning {
   std::size_t block_bytes;  // before compression; a look-up decompresses one block
-  int zstd_level;
+  rocksdb::CompressionType compression;
   std::size_t cache_bytes;
   // Its filters and indexes are read in parts, so that memory does not grow with the store. Look-ups take longer.
   bool is_partitioned;
 };
 
-// Execution waits for look-ups in state/, and a negative level omits the entropy coding that would slow them. Entries
-// are mostly read in order.
+// Execution waits for look-ups in state/, which zstd would slow. Entries are mostly read in order.
 TableTuning table_tuning_of(Instance instance) {
-  if (instance == Instance::kIndex) return {16 << 10, 1, 16 << 20, true};
-  if (instance == Instance::kViews) return {8 << 10, 1, 16 << 20, true};
-  return {4 << 10, -1, 16 << 20, false};
+  if (instance == Instance::kIndex) return {16 << 10, rocksdb::kZSTD, 16 << 20, true};
+  if (instance == Instance::kViews) return {8 << 10, rocksdb::kZSTD, 16 << 20, true};
+  return {4 << 10, instance == Instance::kScratch ? rocksdb::kNoCompression : rocksdb::kLZ4Compression,
+          16 << 20, false};
 }
 
 struct NoLog final : rocksdb::Logger {
@@ -53,8 +53,8 @@ rocksdb::Options rocksdb_options(Instance instance) {
   rocksdb::Options options;
   options.create_if_missing = true;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table_options(tuning)));
-  options.compression = instance == Instance::kScratch ? rocksdb::kNoCompression : rocksdb::kZSTD;
-  options.compression_opts.level = tuning.zstd_level;
+  options.compression = tuning.compression;
+  options.compression_opts.level = 1;
 
   // Only tables of like size are merged, and never because of their age.
   options.compaction_style = rocksdb::kCompactionStyleUniversal;
