@@ -76,7 +76,7 @@ Result<ProvenAnswer> completed_answer(NodeClient& client, const ledger::SubjectK
   const auto verify = [&bundle](std::string_view, const crypto::Policy& by) {
     return ledger::verify_completed(bundle, by);
   };
-  auto verdict = verify_current(client, verify, {}, policy);
+  CIRCULA_TRY(auto verdict, verify_current(client, verify, {}, policy));
   CIRCULA_TRY(verdict.result());
   CIRCULA_TRY(check_checkpoint(client, bundle.checkpoint));
   return answer_from(std::move(verdict), ledger::write_bundle(bundle));

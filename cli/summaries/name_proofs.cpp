@@ -23,11 +23,13 @@ bool NameProofs::learn(const ledger::BundleVerdict& verdict) {
 }
 
 void NameProofs::add(const DraftFile& draft) {
+  const auto is_learnt = [this](const std::string& bundle) {
+    if (client_ == nullptr) return learn(ledger::verify_bundle(bundle, *policy_));
+    const auto verdict = verify_current(*client_, ledger::verify_bundle, bundle, *policy_);
+    return verdict && learn(*verdict);
+  };
   for (const std::string& bundle : draft.proofs) {
-    if (!policy_ ||
-        !learn(client_ != nullptr ? verify_current(*client_, ledger::verify_bundle, bundle, *policy_)
-                                  : ledger::verify_bundle(bundle, *policy_)))
-      ++rejected_;
+    if (!policy_ || !is_learnt(bundle)) ++rejected_;
   }
 }
 

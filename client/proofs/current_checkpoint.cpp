@@ -83,7 +83,8 @@ Result<FetchedBundle> fetch_bundle(NodeClient& client, const ledger::SubjectKey&
   };
   CIRCULA_TRY(auto fetched,
               fetch_checked(client, "/v1/proofs/" + subject + proof_query(question), verify, freshness));
-  return FetchedBundle{std::move(fetched.text), std::move(fetched.verdict)};
+  CIRCULA_TRY(auto verdict, std::move(fetched.verdict));
+  return FetchedBundle{std::move(fetched.text), std::move(verdict)};
 }
 
 // Checks one bundle.
@@ -221,9 +222,10 @@ Result<std::vector<FetchedBundle>> current_bundles(NodeClient& client,
   for (const boost::json::object& item : response->bundles()) {
     if (bundles.size() == count) break;
     std::string text = ledger::proof_text(item);
-    auto verdict =
+    auto verified =
         verify_current(client, ledger::verify_answer, text, policy, subjects[bundles.size()], question);
-    if (!verdict.good()) break;
+    if (!verified || !verified->good()) break;
+    ledger::BundleVerdict& verdict = *verified;
     const ledger::Bundle* before = bundles.empty() ? nullptr : &*bundles.back().verdict.bundle;
     if (before == nullptr || before->checkpoint != verdict.bundle->checkpoint ||
         before->block.index() != verdict.bundle->block.index()) {
@@ -272,7 +274,7 @@ Result<void> check_checkpoint(NodeClient& client, std::string_view note) {
 
 Result<ledger::Receipt> proven_receipt(NodeClient& client, std::string_view text) {
   CIRCULA_TRY(const auto policy, client.context().trust_policy());
-  auto verdict = verify_current(client, ledger::verify_receipt, text, policy);
+  CIRCULA_TRY(auto verdict, verify_current(client, ledger::verify_receipt, text, policy));
   CIRCULA_TRY(verdict.result());
   CIRCULA_TRY(check_checkpoint(client, checkpoint_in(verdict)));
   return std::move(*verdict.receipt);

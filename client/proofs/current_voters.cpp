@@ -43,7 +43,10 @@ Result<void> follow_voters(NodeClient& client, const crypto::Policy& policy, std
   const auto have_signed = [&](const auto& some) {
     return history.policy_of(some, {}).accept(checkpoint).has_value();
   };
-  if (!have_signed(voters.back()) && std::ranges::any_of(voters, have_signed)) return outdated;
+  if (have_signed(voters.back())) return {};
+  if (std::ranges::any_of(voters, have_signed)) return outdated;
+  if (history.proven.log_size < node::size_of_note(std::string(checkpoint)))
+    return error(Code::E_UNAVAILABLE, "the node cannot prove the voters of its checkpoint yet");
   return {};
 }
 

@@ -41,15 +41,18 @@ void poll_voters(NodeClient& client);
                         : verdict.fault == Code::E_TRUST && !verdict.contradicts;
 }
 
-// Returns `verify(text, policy, more...)`, with the current policy if the voters have changed.
+// Returns `verify(text, policy, more...)`, with the current policy if the voters have changed. If the node cannot yet show
+// whether they have, a rejected proof may still be honest, so the result is the node's retryable error.
 [[nodiscard]] auto verify_current(NodeClient& client, const auto& verify, std::string_view text,
-                                  const crypto::Policy& policy, const auto&... more) {
+                                  const crypto::Policy& policy, const auto&... more)
+    -> Result<decltype(verify(text, policy, more...))> {
   auto verdict = verify(text, policy, more...);
   if (!suggests_other_voters(verdict, policy)) return verdict;
   const auto current = current_policy(client, checkpoint_in(verdict));
+  if (!current && !verdict.good()) return current.error();
   if (!current || current->format() == policy.format()) return verdict;
   auto second = verify(text, *current, more...);
-  return second.good() ? std::move(second) : std::move(verdict);
+  return second.good() || !verdict.good() ? std::move(second) : std::move(verdict);
 }
 
 template <class Verdict>

@@ -16,7 +16,7 @@ namespace {
 Result<ledger::EntryProofs> checked_entries(NodeClient& client, std::string_view text,
                                             const std::optional<crypto::Policy>& policy) {
   if (!policy) return ledger::read_entry_proofs(text);
-  auto verdict = verify_current(client, ledger::verify_entry_proofs, text, *policy);
+  CIRCULA_TRY(auto verdict, verify_current(client, ledger::verify_entry_proofs, text, *policy));
   CIRCULA_TRY(verdict.result());
   CIRCULA_TRY(check_checkpoint(client, verdict.proofs->checkpoint));
   return std::move(*verdict.proofs);

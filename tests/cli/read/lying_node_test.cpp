@@ -359,6 +359,28 @@ TEST_F(LyingNode, is_asked_again_for_a_proof_whose_voters_have_handed_over_meanw
   }
 }
 
+// A feed stopped for good with E_TRUST, although the node was honest and a retry would have succeeded.
+TEST_F(LyingNode, that_cannot_prove_its_voters_yet_is_unavailable_rather_than_untrusted) {
+  rename("buyer", 1);
+  const std::string earlier_voters = get("/v1/voters").body;
+  const std::string id = record(registration("member", 600));
+  std::optional<Response> voters;
+  alter_ = [&](const std::string& path, Response& response) {
+    if (path == "/v1/voters" && voters) response = *voters;
+    if (const auto at = response.body.rfind("/node/1 "); at != std::string::npos)
+      response.body.replace(at, 8, "/node/9 ");
+  };
+  const std::string buyer = "org/" + chain.oid("buyer");
+  const auto exit_of = [&](const std::string& proven) { return ask({"proof", proven}).exit; };
+  EXPECT_EQ(exit_of(buyer), 7) << "nobody handed over to the signer";
+
+  voters = Response::problem(error(Code::E_UNAVAILABLE, "the disk is busy"), "");
+  EXPECT_EQ(exit_of(buyer), 6);
+  EXPECT_EQ(exit_of(id), 6);
+  voters = Response::json(200, earlier_voters);
+  EXPECT_EQ(exit_of(buyer), 6);
+}
+
 TEST_F(LyingNode, that_cannot_look_is_not_taken_to_have_found_nothing) {
   rename("buyer", 1);
   alter("/v1/tasks", [](boost::json::object& answer) { answer.erase("subjects"); });
