@@ -1,5 +1,7 @@
 cmake_minimum_required(VERSION 4.4)
 
+# The demo and CI share the quick build, so each file is compiled once. It optimises only the layers in which
+# tests spend their time, and prefers Clang, which instantiates templates in precompiled headers.
 option(CIRCULA_QUICK "Compile quickly: leave the layers above the ledger and the tests unoptimised, and prefer Clang 22" OFF)
 option(CIRCULA_FIRST_LOOK "With CIRCULA_QUICK: leave the ledger unoptimised too, which is too slow for the tests" OFF)
 if(CIRCULA_QUICK AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})

@@ -1,3 +1,4 @@
+// The allocator is jemalloc, because it is faster than glibc's and retains less memory.
 // jemalloc reads this when the program starts. Free memory goes back to the system within 10 seconds: else the process
 // would stay as large as its worst moment, which may have been an attack. A shorter time would make the kernel clear the
 // pages of every flush again. In an idle process that requires the

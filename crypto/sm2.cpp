@@ -17,6 +17,8 @@ namespace {
 constexpr int kNumberBytes = 32;
 constexpr std::size_t kPointBytes = 1 + 2 * kNumberBytes;
 constexpr std::size_t kDerBytesMax = 72;
+// The signature carries the parity of y, so a key is only its x coordinate, and fits the 32 bytes that record
+// formats have for one.
 constexpr std::uint8_t kEvenPrefix = 2;
 constexpr std::uint8_t kOddPrefix = 3;
 

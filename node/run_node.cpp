@@ -99,7 +99,8 @@ int fail(const ledger::Error& problem) {
   return ledger::outcome_row(problem.code).exit_code;
 }
 
-// Raised by the daemon for itself: stop, and start again within this process.
+// Raised by the daemon for itself: stop, and start again within this process. Installing a snapshot thus
+// reuses the startup code, and never replaces the state of a running replica.
 constexpr int kRestartSignal = SIGUSR1;
 enum class Restart : std::uint8_t { kNo, kToSkipAhead, kToRebuild };
 

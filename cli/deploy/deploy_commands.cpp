@@ -1,4 +1,7 @@
 // deploy write|check|replace: an exchange's machines, from one description (docs/operations/install.md).
+//
+// The commands write files and run nothing remotely: operators already have SSH or a configuration tool, and
+// each step stays visible. Certificates, backups and log rotation are left to certbot, restic and logrotate.
 #include <boost/json.hpp>
 
 #include "cli/consortium/founding_gaps.h"

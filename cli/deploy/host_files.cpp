@@ -27,6 +27,7 @@ struct Proxy {
   std::string_view service, sample, sample_name;
   int operator_port;
 };
+// nginx terminates TLS for these services, so renewing a certificate never touches them.
 constexpr Proxy kProxies[] = {{kNode, "node-nginx.conf", "ledger.example.org", 8401},
                               {kPortal, "portal-nginx.conf", "portal.example.org", 8481},
                               {kConnector, "download-nginx.conf", "data.example.org", 8491}};

@@ -125,6 +125,8 @@ Result<ledger::KeyHandle> make_staff_keys(Shell& shell, const Deployment& deploy
     CIRCULA_TRY(add_founding_key(key, wanted.number, exchange));
   }
   CIRCULA_TRY(auto officer, find_key(shell, deployment.home, "officer"));
+  // The last officer key needs no recovery rule: a spare in a safe is as strong as any recovery that one
+  // organisation could approve for itself, and its use is public.
   Home safe;
   safe.directory = deployment.inventory.path("spare");
   for (const auto& [home, name] : {std::pair(deployment.home, "second-officer"), std::pair(safe, "spare")}) {

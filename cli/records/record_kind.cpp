@@ -1,3 +1,5 @@
+// Fields are defined by rows rather than Protobuf options, because several commands share a message. Their
+// export, sdk/js/record_forms.json, is checked in so that the SDK builds without a C++ compiler.
 #include "cli/records/record_kind.h"
 
 #include <google/protobuf/descriptor.h>

@@ -1,4 +1,5 @@
 // circula buy: a purchase under a standing offer, or a purchase order, its acceptance, contract and holds.
+// Deposits, acceptance and settlement are separate steps, because each attests a fact outside the ledger.
 #include <fmt/ranges.h>
 #include <algorithm>
 

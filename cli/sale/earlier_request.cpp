@@ -57,6 +57,7 @@ Result<std::optional<EarlierRequest>> find_earlier_request(Party& party, const D
       continue;
     CIRCULA_TRY(auto inbox, fetch_approval(party.client, wanted.chain_id, request.id));
     // This compares the verified draft, because it is signed without a review of its own.
+    // The command builds `step` itself, so a node cannot substitute a price.
     CIRCULA_TRY(const auto verified, inbox.draft.decode());
     const ledger::proto::Record& draft = verified.front();
     const bool has_same_terms = draft.type() == step.type() && draft.version() == step.version() &&

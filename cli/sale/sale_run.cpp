@@ -35,6 +35,7 @@ bool is_live_listing(const proto::ListingState& listing, ledger::Seconds now) {
 }
 
 Result<SaleRun> SaleRun::open(Shell& shell, const Arguments& arguments) {
+  // A run signs for another organisation only through --with, so a local chain needs no special privileges.
   CIRCULA_TRY(auto parties, open_parties(shell, arguments));
   CIRCULA_TRY(const bool has_inbox,
               chain_has(parties.front()->names.client(), ledger::Feature::kApprovalInbox));

@@ -114,6 +114,8 @@ Result<void> send_overlapped(NodeClient& client, const DraftFile& model,
   };
   std::future<Result<void>> submitted;
   const auto await = [&] { return submitted.valid() ? submitted.get() : Result<void>(); };
+  // Steps are dry-run, because a refused record stays on the chain. Due steps can skip that once an envelope
+  // has passed: no guard stops such a final count, and the node has just checked each bill's task.
   bool trusts_due_steps = false;
   for (std::size_t at = 0; at < pending.size(); at += kStepsPerEnvelope) {
     const auto next = pending.subspan(at, std::min(kStepsPerEnvelope, pending.size() - at));

@@ -88,6 +88,8 @@ Result<void> check_reported_amounts(const boost::json::value& answer) {
   return check_subject_amounts(object_in(answer));
 }
 
+// Decoding the JSON into the ledger's types needs no route of its own, so it works with every release.
+// Unknown fields and enum values are skipped, because nodes are upgraded before their clients.
 Result<void> decode_subject_into(const boost::json::object& subject, google::protobuf::Message& state,
                                  Amounts amounts) {
   const boost::json::value* fields = subject.if_contains("fields");

@@ -89,6 +89,7 @@ Result<AuditReport> audit_directory(const std::string& directory, const GenesisF
   StoredChain blocks(**chain);
   std::optional<LogIndex> rows;
   if (index && *index != nullptr) rows.emplace(**index);
+  // Of an index/ from 0.5.0 or before, the audit compares only the blocks' root hashes.
   const bool has_earlier_index = rows && has_other_format(system_disk(), directory + "/index");
   const AuditSource source{genesis,
                            blocks,

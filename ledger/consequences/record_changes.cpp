@@ -1,3 +1,5 @@
+// Consequences come from a dry run, because signed bytes cannot reveal a bill or an old price. They are
+// unverified, so clients show them apart from the signing summary.
 #include "ledger/consequences/record_changes.h"
 
 namespace circula::ledger {

@@ -128,6 +128,7 @@ std::int64_t Postings::take_what_is_there(const std::string& oid, std::int64_t a
   return available + take_up_to(AccountKind::kSuspense, oid, amount_minor - available, counter);
 }
 
+// Postings apply freezes themselves, because a guard can only refuse, and a freeze also diverts credits.
 bool Postings::cannot_use(const std::string& oid) {
   const auto organisation = execution_.read<proto::OrgState>(org_key(oid));
   return !organisation || organisation->status() == proto::ORG_STATUS_EXITED ||

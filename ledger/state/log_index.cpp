@@ -389,6 +389,8 @@ void IndexWriter::add_entry(std::uint64_t log_index, const proto::IndexedEntry& 
   rows_.put(number_key('e', log_index), crypto::as_bytes(encode_entry_row(row, std::move(values))));
 }
 
+// A subject's first event is stored only in its entry, because most subjects have few events. Later ones are
+// also stored by subject, or a statement would decompress a page for each of its lines.
 void IndexWriter::add_history(const SubjectKey& key, const HistoryRow& row) {
   if (row.seq > 0) return rows_.put(history_key(crypto::sha256(key), row.seq), row.leaf());
   Bytes index;

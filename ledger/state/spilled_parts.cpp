@@ -1,3 +1,5 @@
+// Leaves are stored in buckets, so that a change rewrites one row. A memory-mapped tree would dirty several
+// pages, and rebuilding the leaves from the subjects would seek in every table.
 #include "ledger/state/spilled_parts.h"
 
 #include <algorithm>

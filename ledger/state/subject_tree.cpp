@@ -139,6 +139,7 @@ Result<void> SubjectTree::need(std::size_t part) {
     CIRCULA_TRY(spill_if_large(at));
     row = end;
   }
+  // Filling the cache only on demand would slow trading long after a restart.
   for (Bytes& stored : to_cache) cache_->offer(std::move(stored));
   return {};
 }

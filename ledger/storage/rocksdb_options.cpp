@@ -18,7 +18,8 @@ struct TableTuning {
   bool is_partitioned;
 };
 
-// Execution waits for look-ups in state/, which zstd would slow. Entries are mostly read in order.
+// Execution waits for look-ups in state/, which zstd would slow. The other stores use zstd, because LZ4
+// cannot shrink the hexadecimal ids in subject keys. Entries are mostly read in order.
 TableTuning table_tuning_of(Instance instance) {
   if (instance == Instance::kIndex) return {16 << 10, rocksdb::kZSTD, 16 << 20, true};
   if (instance == Instance::kViews) return {8 << 10, rocksdb::kZSTD, 16 << 20, true};
@@ -56,7 +57,8 @@ rocksdb::Options rocksdb_options(Instance instance) {
   options.compression = tuning.compression;
   options.compression_opts.level = 1;
 
-  // Only tables of like size are merged, and never because of their age.
+  // Only tables of like size are merged, and never because of their age. A row is thus rewritten once for
+  // each fourfold growth of the store.
   options.compaction_style = rocksdb::kCompactionStyleUniversal;
   options.num_levels = 1;
   options.compaction_options_universal.min_merge_width = 4;

@@ -1,4 +1,5 @@
-// How RocksDB is tuned for each derived store. docs/internals/design-decisions.md, "Derived stores", gives the reasons.
+// How RocksDB is tuned for each derived store. docs/internals/design-decisions.md, "Derived stores", explains
+// the choice of RocksDB.
 #pragma once
 
 #include <rocksdb/options.h>

@@ -1,3 +1,5 @@
+// Renewals are derived, because a purchase cannot be amended, and a link in its record would need new rules.
+// The cost is that the date until which a subscription is paid has no proof.
 #include "ledger/trade/renewal.h"
 
 #include <algorithm>

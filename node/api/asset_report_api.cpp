@@ -1,5 +1,7 @@
 // GET /v1/reports/assets: the candidates for an asset report, which clients compute from proofs
 // (docs/reference/api.md, "Reports").
+//
+// The selection is unverified. Proving it complete would make every transfer write a subject for each holder.
 #include <boost/json/value_from.hpp>
 
 #include "crypto/try.h"

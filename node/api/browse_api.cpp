@@ -1,4 +1,5 @@
 // GET /v1/browse: faceted search over listings or catalogue entries (docs/reference/api.md, "Search").
+// The node filters and counts, so that a browser loads one page however large the market is.
 #include <algorithm>
 #include <array>
 #include <sstream>

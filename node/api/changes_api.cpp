@@ -1,4 +1,9 @@
 // GET /v1/changes (docs/reference/changes.md). The cursor is a log index, so the node keeps no state for a client.
+//
+// Each change has the subject's value after its effect. Only the rules can apply an effect, and a copy made
+// from current values would be consistent at no cursor. The node renders the JSON, so that `circula feed`
+// copies new kinds of subject unchanged. The proof covers effects rather than values, because state proofs
+// are slow and exist only for the present.
 
 #include <boost/json/serialize.hpp>
 

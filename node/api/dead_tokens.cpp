@@ -5,6 +5,8 @@
 namespace circula::node::api {
 namespace {
 
+// Every route that is not listed refuses an invalid token, so a new one cannot answer a member as a visitor.
+// These are exempt, because released clients submit records and sign in with an old token.
 // A route that serves members' texts does not belong here, because regulators receive those that are withheld.
 constexpr std::string_view kSameForAllCallers[] = {"/",
                                                    "/checkpoint",

@@ -95,6 +95,7 @@ Result<void> group_entry(const views::Change& change, WriteBehind& rows) {
   return views::set_unused_group(rows, change.key, group);
 }
 
+// Sales are ignored, or this public list would reveal each product's first private deal.
 Result<void> mark_used_by(const views::Change& change, WriteBehind& rows) {
   namespace proto = ledger::proto;
   const SubjectKind kind = change.subject.kind;

@@ -1,3 +1,4 @@
+// Withholding is node policy rather than a rule, because each operator has the duty to stop serving a text.
 #include "node/api/withholding.h"
 
 #include <boost/json.hpp>
@@ -106,6 +107,7 @@ std::shared_ptr<const WithheldTexts> texts_withheld_from(const Context& context,
   auto texts = context.options.withheld->texts();
   if (!texts) return nullptr;
   const Caller caller = Caller::of(context.backend, key);
+  // Regional regulators get the original too, because they issue the orders to withhold.
   return caller.reads_everything() || caller.is_regulator_in_part() ? nullptr : texts;
 }
 

@@ -266,6 +266,9 @@ Result<void> check_can_replay(const StorageOptions& options, const ChainStore& s
 
 // Leaves the directory as after the loss of state/ and index/. They go last, each in one rename, so the next start
 // continues after a crash.
+//
+// A new format is reached by rebuilding, so that a node never serves rows of an earlier one. This costs a
+// replay of the chain on each node, and another for a downgrade.
 Result<void> drop_other_formats(const StorageOptions& options, ChainStore& store) {
   const auto is_other = [&](const char* name) {
     return ledger::has_other_format(options.disk, options.directory + name);

@@ -184,6 +184,7 @@ Result<crypto::Checkpoint> MemberProof::check_note(const std::string& text, std:
   const std::set<NodeNumber> signers = rules.signers(*note, height);
   if (!rules.is_enough(signers, height))
     return lie(UserMessage("too few voters have signed the checkpoint of {} entries", checkpoint->size));
+  // Clients accept a handover by a majority, as nodes do, so that nobody has to act when voters have failed.
   if (!rules.is_quorum(signers, height)) in_need_.push_back(height);
   for (const proto::ConfiguredBlock* configured : open_) {
     if (!is_in_log(*checkpoint, configured->entry(), configured->index(), configured->inclusion()))

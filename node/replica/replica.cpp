@@ -284,7 +284,8 @@ void Replica::on_promised(const BlockCheckpoint& promise) {
 }
 
 void Replica::on_executed(const ledger::ExecutedBlock& block, std::optional<std::uint64_t> next_due_ms) {
-  // A removed learner never receives the blocks of a later checkpoint.
+  // A block that changes the members is always cosigned: a removed learner never receives the blocks of a
+  // later checkpoint.
   const bool may_pass_over =
       cosigning_.passes_over(block.height, block.time_ms - log_.executed_time_ms(), now_ms_) &&
       !block.members;

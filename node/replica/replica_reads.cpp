@@ -12,6 +12,8 @@ bool Replica::ask_for_latest(std::uint64_t token) {
   return has_started;
 }
 
+// A learner asks a voter, because an import needs both views and a linearizable read, and voters may run
+// without views. A dishonest voter can make that read stale.
 bool Replica::start_read(std::uint64_t token, NodeNumber asker) {
   if (raft_) return raft_->read_index(token) == consensus::ReadResult::kPending;
   const NodeNumber peer = peer_for_reads(asker);

@@ -53,6 +53,8 @@ void Replica::on_standing_question(NodeNumber from, const proto::StandingQuestio
   send(from, message);
 }
 
+// Responses are not signed. A signature would not make a false one provable, because the accused voter cannot
+// prove that it never sent a message.
 void Replica::on_standing_answer(NodeNumber from, const proto::StandingAnswer& answer) {
   if (!is_voter(options_.self) || !is_voter(from)) return;
   const bool silenced = !standing_.kept().contradiction.empty();

@@ -1,3 +1,4 @@
+// The index is in memory, because every query intersects and counts its facets.
 #include "node/views/card_index.h"
 
 #include <algorithm>

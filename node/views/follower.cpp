@@ -62,6 +62,8 @@ void Follower::stop() {
   worker_.stop();
 }
 
+// Views are optional, because they secure nothing. A node without them cannot forward a query, since a
+// session is valid only on the node that opened it.
 Result<void> Follower::check_has_views() const {
   if (views_.empty()) return error(Code::E_NO_VIEWS, "this node runs without views");
   return {};

@@ -61,6 +61,8 @@ std::string marked_encoding(std::string_view bytes) {
 }
 
 // uchardet is asked only about legacy encodings: it misreads short UTF-8, and UTF-16 without a byte-order mark.
+// Of 300 GB18030 files with an English heading and one real title, uchardet recognised 247 and ICU 149.
+// sdk/js/tests/tables/encodings.test.ts reads those files.
 std::string detected_encoding(std::string_view bytes) {
   if (const auto high = utf16_high_byte(bytes)) return *high == 0 ? "utf-16be" : "utf-16le";
   if (crypto::is_utf8(bytes)) return "utf-8";

@@ -1,4 +1,5 @@
 # Copies the compiler's runtime libraries to runtime/, for the packages. Debian's own are too old for the binary.
+# Linked statically, they would be a second copy beside the one that Debian's libraries load.
 set(circula_runtime ${CMAKE_BINARY_DIR}/runtime)
 file(WRITE ${circula_runtime}/VERSION ${CMAKE_CXX_COMPILER_VERSION})
 foreach(name libstdc++.so.6 libgcc_s.so.1)

@@ -49,6 +49,9 @@ target_compile_options(circula_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-dan
 target_compile_options(circula_flags INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-c2y-extensions>)
 target_include_directories(circula_flags INTERFACE ${CMAKE_SOURCE_DIR})
 
+# No build uses link-time or profile-guided optimisation, which gained too little when measured.
+# No build may define NDEBUG, because rules rely on Protobuf's assertions to check indexes.
+
 # In position-independent code GCC otherwise inlines no function that another library could replace.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
 # Sources are compiled in groups, which exhaust GCC's default budget for inlining even the smallest functions.

@@ -254,6 +254,7 @@ Result<boost::json::object> Hosting::describe(const Call& call) {
   return answer;
 }
 
+// One request lists all files, so that the quota is checked before any is uploaded.
 Result<boost::json::object> Hosting::plan_uploads(const Call& call) {
   CIRCULA_TRY(const auto body, body_of(call.request, 3 * folders::kFilesMax + 16));
   Error malformed =

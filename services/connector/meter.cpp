@@ -1,3 +1,5 @@
+// Calls have no signed receipts. Neither seller nor buyer would disclose them, so they would not protect
+// vendors from a low count.
 #include "services/connector/meter.h"
 
 #include <fmt/core.h>
@@ -74,6 +76,7 @@ std::shared_ptr<Allowances> Meter::allowances(const std::string& title, Seconds 
   return found;
 }
 
+// Admissions are synced only once in each poll interval, because the gateway's logs are not synced either.
 void Meter::save() {
   const auto open = [this] {
     const node::Lock lock(mutex_);

@@ -49,6 +49,7 @@ Result<bool> aim_at_product(NodeClient& client, const ledger::ObjectId& id, cons
   if (target.version > versions)
     return error(Code::E_USAGE, UserMessage("{} has the versions 1 to {}; choose one with --product-version",
                                             target.id, versions));
+  // A file belongs to one product version, because gates apply per version.
   publication.version = target.version == 0 ? versions : target.version;
   if (target.version == 0) {
     CIRCULA_TRY(check_no_stranded_buyers(client, target.id, versions));
@@ -100,6 +101,7 @@ Result<Publication> plan_publication(Names& names, const std::string& path, cons
   publication.size_bytes = size_bytes;
   CIRCULA_TRY(const bool is_personal, aim(names, target, publication));
   if (is_personal) {
+    // One salt serves all buyers, so that the file is not hashed again for each order.
     CIRCULA_TRY(publication.salt, kept_salt(path + ".salt"));
   }
   return publication;

@@ -16,6 +16,7 @@
 namespace circula::cli::folders {
 namespace {
 
+// A fixed size avoids multipart uploads, whose abandoned parts would escape pruning.
 constexpr std::uint64_t kObjectBytes = std::uint64_t{64} << 20;  // part of the stored format
 constexpr std::uint64_t kBucketReadBytes = std::uint64_t{2} << 20;
 constexpr long kStalledSeconds = 10;

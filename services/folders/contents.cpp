@@ -167,6 +167,8 @@ Result<void> Contents::move_to_bucket(const crypto::Digest& sha256) {
   return files_.remove(crypto::to_hex(sha256.view()));
 }
 
+// Files reach the bucket in the background, so publishing works during the bucket's outage, and an existing
+// store needs no migration.
 Result<void> Contents::offload(const std::function<bool()>& must_pause) {
   struct stat status {};
   if (::stat(directory_.c_str(), &status) != 0 || status.st_mtim.tv_sec == offloaded_s_) return {};

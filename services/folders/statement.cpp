@@ -1,3 +1,6 @@
+// A revision is a signed statement rather than a record, because a contract has at most 32 milestones, and a
+// product version needs executive signatures. Each statement contains its predecessor's digest, so one
+// delivery commits to a whole period.
 #include "services/folders/statement.h"
 
 #include <boost/json.hpp>

@@ -79,6 +79,9 @@ Result<References> references_of(const Call& call) {
   return found;
 }
 
+// An upload is disclosed by its owner's signature on a record with the digest. A digest alone could be copied
+// into anybody's record, and a record id changes whenever a draft is rebuilt. A public object's documents can
+// be restricted, because they may contain prices and names.
 Found find_readable(Sql& sql, const Caller& caller, const References& references, const std::string& digest) {
   Found found;
   for (const Reference& reference : references.all) {

@@ -1,3 +1,4 @@
+// Notices are delivered at least once, because neither SMTP nor the robots offer idempotent delivery.
 #include "services/portal/postman.h"
 
 #include <fmt/format.h>

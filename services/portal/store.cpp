@@ -65,6 +65,7 @@ bool is_in_use(Sql& sql, const std::string& sha256) {
   return sql.number("SELECT 1 FROM uploads WHERE sha256 = ?", sha256) != 0;
 }
 
+// One connection suffices, because writes are short and rare.
 Result<void> Store::guarded(Access access, const std::function<Result<void>(SQLite::Database&)>& work) {
   const node::Lock lock(mutex_);
   std::optional<ledger::Descriptor> write_lock;

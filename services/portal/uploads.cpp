@@ -32,6 +32,8 @@ Result<Upload> describe_upload(Upload upload, crypto::ByteView content) {
   return upload;
 }
 
+// The file is written inside the transaction. That limits its size, but lets erasure work without another
+// lock.
 Result<Upload> add_upload(Site& site, Sql& sql, const Upload& upload, crypto::ByteView content) {
   const std::string sha256 = crypto::to_hex(upload.file.sha256.view());
   if (is_erased(sql, sha256) || is_erased(sql, upload.digest))

@@ -112,6 +112,7 @@ void Watcher::maintain_store() {
   next_maintenance_ms_ = node::mono_ms() + kHousekeepingMs;
 }
 
+// Tasks are polled, because time alone creates some, which no change feed reports.
 Result<void> Watcher::sweep() {
   if (sweeping_ == nullptr) {
     if (node::mono_ms() < next_sweep_ms_) return {};

@@ -1,4 +1,5 @@
 // Other local files can write to the signing app's storage, so each of the user's keys leaves a MAC of the settings there.
+// A missing MAC counts as a forgery, because such a file could also delete it.
 
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";

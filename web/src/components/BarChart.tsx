@@ -1,3 +1,4 @@
+// Charts are SVG, so that they print sharply.
 import { roughFigure } from "../amount.ts";
 
 export interface Bar {

@@ -55,6 +55,7 @@ export function FieldError({ children }: { children: string | undefined }) {
   );
 }
 
+/** Controls are the browser's own, which handle screen readers and Chinese input methods. */
 export function TextInput({ onText, ...rest }: ComponentProps<"input"> & { onText: (text: string) => void }) {
   return <input type="text" {...(rest as object)} onInput={(event) => onText(event.currentTarget.value)} />;
 }

@@ -1,3 +1,4 @@
+// No table library is used, because one would exceed the size budget of a page.
 import { ArrowDown, ArrowUp, ChevronsUpDown, Download } from "lucide-preact";
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";

@@ -44,7 +44,11 @@ export function useFunding(of: Reviewed, missing: readonly string[]) {
   return { reviewed: funded?.reviewed ?? of, holds: funded ? [funded.hold] : [], notice, isLoading };
 }
 
-/** Null unless the reader is a buyer that has yet to sign a paid contract. */
+/**
+ * Null unless the reader is a buyer that has yet to sign a paid contract. The buyer adds its own hold,
+ * because the seller may not read its balance. The hold names the contract's missing keys, so that it cannot
+ * be submitted early.
+ */
 async function loadFunding(
   of: Reviewed,
   missing: readonly string[],

@@ -98,6 +98,8 @@ export async function prepare(
       ...(forecast[earlier.length + at]?.requirements.filter(needsOwnKeys) ?? []),
     ]);
     // Dependent records share their signers, so that the last signer can submit all of them in order.
+    // One that is submitted before its dependency would spend its id. Independent records keep their own
+    // signers, so that they disclose nothing between parties.
     const linked = areLinked(draft);
     const shared = [...new Set(demands.filter((_, at) => linked[at]).flat())];
     demands = demands.map((known, at) => (linked[at] ? shared : known));

@@ -1,4 +1,5 @@
 // A product's sample: a Frictionless tabular data resource with inline data (docs/reference/portal.md#samples).
+// It is the document behind the product's `schema` digest, so a portal cannot alter it.
 
 export const fieldTypes = ["string", "integer", "number", "boolean", "date", "datetime"] as const;
 

@@ -1,4 +1,6 @@
 // Derives from the ledger how far an asset or product is from being on sale.
+// A seller signs in stages, because a product requires certified inputs, and an agreement a certified
+// product.
 
 import type { Answer, Shape } from "circula";
 import { hasApprovalInbox } from "circula/internal";

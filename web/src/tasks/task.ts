@@ -126,7 +126,7 @@ export function detailsAddress(task: Task): string {
 /** Identifies a task among those with the same action. */
 export const itemKey = ({ id, next }: Task) => (next.milestone ? `${id}.${next.milestone}` : id);
 
-/** Records per signature. A dry run accepts at most 64. */
+/** Records per signature, all of one action so that the review is uniform. A dry run accepts at most 64. */
 export const maxBatch = 50;
 
 /** A task with a warning must be opened, so that the warning is seen. */

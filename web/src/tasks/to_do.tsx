@@ -1,4 +1,5 @@
 // The one list behind every "To do" count.
+// Unread messages are not in it, because reading one completes no work.
 import { useEffect, useLayoutEffect } from "preact/hooks";
 import type { Who } from "../api_types.ts";
 import { changeNotifier } from "../changes.ts";

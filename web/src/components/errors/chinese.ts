@@ -1,4 +1,5 @@
 // Contains the command line's whole catalogue, so it is loaded only when a Chinese page shows an error.
+// The web UI shares that catalogue, because a second translation would drift.
 
 import { outcomeOf, remedyFor } from "./outcome.ts";
 import { translate } from "./translate.ts";

@@ -13,7 +13,7 @@ import type { Statement } from "./load.ts";
 import { select } from "./selection.ts";
 import { Unverified } from "./Unverified.tsx";
 
-/** Stacked bars that add up to the total income. */
+/** Stacked bars by posting date, because they add up to the statement's total and can be negative. */
 export function IncomeChart({ of }: { of: Statement }) {
   const isPhone = useIsPhone();
   const say = words();

@@ -1,4 +1,5 @@
 // The template language of definitions/summaries/README.md. cli/summaries/summary.cpp must produce the same text.
+// It is not Mustache, which substitutes an outer field for a missing inner one and could show a wrong amount.
 import { toHex } from "../../crypto/bytes.ts";
 import { orUndefined } from "../../crypto/fault.ts";
 import { recordTypes } from "../../generated/messages.ts";
