@@ -257,7 +257,7 @@ Routes change_routes(const ContextPtr& context) {
        with_witness_parameters(
            {{"after", "the cursor of the previous page, or latest; omit it to start at genesis"},
             {"limit", "the number of changes after which a page ends: 1 to 10,000, default 100", "Decimal"},
-            {"wait_ms", "how long to wait for the next entry, default 0", "Patience"},
+            {"wait_ms", "how long to wait for the next entry, in milliseconds (default: 0)", "Patience"},
             {"proof", "1: add the entries, a checkpoint and a consistency proof", "YesOrNo"}}),
        {},
        {Code::E_CONNECTIONS},

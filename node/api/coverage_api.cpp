@@ -105,7 +105,8 @@ Routes coverage_routes(const ContextPtr& context) {
        {"getCoverage", "Count claimed and attested standards, and Chief Data Officers by province",
         "Coverage"},
        when_followed(context, std::bind_front(get_coverage, backend)),
-       {{"limit", "the number of standards per page", "Limit"}, {"cursor", "from the previous page"}},
+       {{"limit", "the number of standards per page", "Limit"},
+        {"cursor", "the cursor from the previous page's `next`"}},
        {},
        {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}},
       {Method::get,
@@ -116,7 +117,7 @@ Routes coverage_routes(const ContextPtr& context) {
        {{"figure", "the figure to list", "CoverageFigure", true},
         {"of", "the code of the standard or province; empty for members without a region"},
         {"limit", "the page size", "Limit"},
-        {"cursor", "from the previous page"}},
+        {"cursor", "the cursor from the previous page's `next`"}},
        {},
        {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }

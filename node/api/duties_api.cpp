@@ -228,10 +228,12 @@ Routes duty_routes(const ContextPtr& context) {
        {"listDuties", "List duties with their deadlines and status", "Duties"},
        when_followed(context, std::bind_front(list_duties, std::cref(context->backend)), ReadQueue::kTasks),
        {{"for", "the code of the organisation that owes the duties"},
-        {"of", "the key of a sharing request; or of a title or recall, which also lists its recipients"},
+        {"of",
+         "the key of a sharing request, title or recall; for a title or recall, the response also lists the "
+         "data's recipients"},
         {"status", "comma-separated: open, overdue, done, late"},
         {"limit", "the number of subjects to examine", "Limit"},
-        {"cursor", "of the page before"}},
+        {"cursor", "the cursor from the previous page's `next`"}},
        {},
        {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }

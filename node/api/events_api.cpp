@@ -189,18 +189,22 @@ Handler events_handler(const ContextPtr& context) {
 }  // namespace
 
 Routes event_routes(const ContextPtr& context) {
-  return {{Method::get,
-           "/v1/events",
-           Visibility::public_,
-           {"listEvents", "Entries of the final log as they come: long poll, or text/event-stream", "Events"},
-           events_handler(context),
-           {{"after", "index of the last entry seen; absent: from the first; latest: from now on"},
-            {"limit", "how many", "Limit"},
-            {"wait_ms", "how long to wait for the next entry, default 0", "Patience"},
-            {"type", "a record type's number; other entries are left out"}},
-           {},
-           {Code::E_CONNECTIONS},
-           waits_for_entries}};
+  return {
+      {Method::get,
+       "/v1/events",
+       Visibility::public_,
+       {"listEvents", "Follow final log entries by long polling or as server-sent events (text/event-stream)",
+        "Events"},
+       events_handler(context),
+       {{"after",
+         "the index of the last entry received, or `latest` for new entries only; omit it to start at the "
+         "first entry"},
+        {"limit", "the page size", "Limit"},
+        {"wait_ms", "how long to wait for the next entry, in milliseconds (default: 0)", "Patience"},
+        {"type", "return only the entries of records with this type number"}},
+       {},
+       {Code::E_CONNECTIONS},
+       waits_for_entries}};
 }
 
 }  // namespace circula::node::api

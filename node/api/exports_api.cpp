@@ -61,7 +61,7 @@ Routes export_total_routes(const ContextPtr& context) {
            {"listExports", "List the yearly totals of data exports", "Exports"},
            queued(context, ReadQueue::kScan,
                   [context](const Request& request) { return list_exports(context->backend, request); }),
-           {{"limit", "how many", "Limit"}, {"after", "the subject key after which to start"}},
+           {{"limit", "the page size", "Limit"}, {"after", "the subject key after which to start"}},
            {},
            {ledger::Code::E_CURSOR}}};
 }

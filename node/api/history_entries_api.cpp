@@ -53,7 +53,7 @@ Routes history_entry_routes(const ContextPtr& context) {
   return {{Method::post,
            "/v1/history/entries",
            Visibility::party,
-           {"locateEffects", "Find the log entries that contain these effects", "LocatedEffects"},
+           {"locateEffects", "Find the log entries that contain the given effects", "LocatedEffects"},
            queued(
                context, ReadQueue::kScan,
                [context](const Request& r) { return locate_effects(context->backend, r); }, Reads::kFinal),

@@ -244,7 +244,7 @@ Routes log_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/blocks/{height}",
        Visibility::public_,
-       {"getBlock", "A block without its bodies; latest is the newest", "Block", {200, 304}},
+       {"getBlock", "Get a block without its bodies, by height or as `latest`", "Block", {200, 304}},
        queued(
            context, ReadQueue::kScan, [context](const Request& r) { return show_block(*context, r); },
            Reads::kFinal),
@@ -254,7 +254,7 @@ Routes log_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/blocks/{height}/stored",
        Visibility::regulator,
-       {"getStoredBlock", "A block with its bodies, as it is stored", "application/octet-stream"},
+       {"getStoredBlock", "Download a stored block with its bodies", "application/octet-stream"},
        queued(
            context, ReadQueue::kScan, [context](const Request& r) { return stored_for_reader(*context, r); },
            Reads::kFinal),
@@ -264,7 +264,8 @@ Routes log_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/chain/{height}",
        Visibility::operator_,
-       {"getChainBlock", "A block with its bodies, for the node's operator", "application/octet-stream"},
+       {"getChainBlock", "Download a stored block with its bodies, as the node operator",
+        "application/octet-stream"},
        queued(context, ReadQueue::kScan,
               [context](const Request& r) { return stored_bytes(context->backend, r); }),
        {},
@@ -273,15 +274,16 @@ Routes log_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/entries",
        Visibility::public_,
-       {"listEntries", "Entries of the final log: digests", "Entries"},
+       {"listEntries", "List final log entries, which contain digests instead of records", "Entries"},
        queued(
            context, ReadQueue::kScan, [context](const Request& r) { return list_entries(*context, r); },
            Reads::kFinal),
-       {{"first", "index of the first, default 0", "Decimal"}, {"limit", "how many", "Limit"}}},
+       {{"first", "the index of the first entry (default: 0)", "Decimal"},
+        {"limit", "the page size", "Limit"}}},
       {Method::get,
        "/v1/entries/{index}",
        Visibility::public_,
-       {"getEntry", "One entry", "Entry", {200, 304}},
+       {"getEntry", "Get a final log entry", "Entry", {200, 304}},
        queued(
            context, ReadQueue::kLookup, [context](const Request& r) { return show_entry(*context, r); },
            Reads::kFinal),
@@ -291,7 +293,7 @@ Routes log_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/entries/{index}/effects",
        Visibility::public_,
-       {"getEntryEffects", "The public effects of an entry", "EntryEffects"},
+       {"getEntryEffects", "List a log entry's effects on public subjects", "EntryEffects"},
        queued(
            context, ReadQueue::kScan,
            [context](const Request& r) { return list_public_effects(context->backend, r); }, Reads::kFinal),
@@ -301,7 +303,7 @@ Routes log_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/entries/{index}/proof",
        Visibility::public_,
-       {"getEntryProof", "Its inclusion, c2sp.org/tlog-proof", "text/plain"},
+       {"getEntryProof", "Get the inclusion proof of a log entry (c2sp.org/tlog-proof)", "text/plain"},
        queued(
            context, ReadQueue::kScan, [context](const Request& r) { return prove_entry(*context, r); },
            Reads::kFinal),
@@ -311,7 +313,7 @@ Routes log_routes(const ContextPtr& context) {
       {Method::get,
        "/checkpoint",
        Visibility::public_,
-       {"getCheckpoint", "The newest final checkpoint, a signed note", "text/plain"},
+       {"getCheckpoint", "Get the latest final checkpoint as a signed note", "text/plain"},
        at_once(
            context,
            [context](const Request&) -> Answer {
@@ -326,7 +328,7 @@ Routes log_routes(const ContextPtr& context) {
       {Method::get,
        "/tile/{tile*}",
        Visibility::public_,
-       {"getTile", "The log as tiles, c2sp.org/tlog-tiles", "application/octet-stream", {200, 304}},
+       {"getTile", "Get a tile of the log (c2sp.org/tlog-tiles)", "application/octet-stream", {200, 304}},
        queued(
            context, ReadQueue::kScan, [context](const Request& r) { return tile(*context, r); },
            Reads::kFinal),
@@ -336,7 +338,7 @@ Routes log_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/genesis",
        Visibility::public_,
-       {"getGenesis", "genesis.json", "GenesisFile", {200, 304}},
+       {"getGenesis", "Get the chain's genesis.json", "GenesisFile", {200, 304}},
        at_once(context, [context](const Request&) { return genesis(*context); })},
   };
 }

@@ -88,8 +88,8 @@ Routes nodes_routes(const ContextPtr& context) {
            "/v1/nodes",
            Visibility::public_,
            {"listNodes",
-            "Whether records are ordered, which nodes count for that, and for who supervises or runs them "
-            "why not",
+            "Get the cluster's health and each node's part in the quorum, with diagnostics for regulators, "
+            "auditors and node operators",
             "Nodes"},
            queued(context, ReadQueue::kLookup,
                   [context](const Request& request) { return nodes(*context, request); })}};

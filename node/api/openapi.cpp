@@ -14,7 +14,10 @@ Schemas query_schemas() {
   return {
       {"Limit", {{"type", "integer"}, {"minimum", 1}, {"maximum", kLimitMax}, {"default", kLimitDefault}}},
       {"Patience",
-       {{"type", "integer"}, {"minimum", 0}, {"maximum", kTimeoutMaxMs}, {"description", "Milliseconds"}}},
+       {{"type", "integer"},
+        {"minimum", 0},
+        {"maximum", kTimeoutMaxMs},
+        {"description", "A timeout in milliseconds"}}},
       {"YesOrNo", word_of({"0", "1"})},
       {"Sorting", word_of({"asc", "desc"})},
       {"WaitFor", word_of({"final", "ordered", "pending"})},
@@ -30,7 +33,7 @@ Route openapi_route(const ContextPtr& context, const Routes& routes) {
       Method::get,
       "/v1/openapi.json",
       Visibility::public_,
-      {"getOpenApi", "This document", "OpenApi"},
+      {"getOpenApi", "Get this OpenAPI document", "OpenApi"},
       at_once(context, [document](const Request&) -> Answer { return Response::json(200, *document); })};
   Routes all = routes;
   all.push_back(own);

@@ -77,7 +77,8 @@ RequestBody posted_message_body(std::string_view schema, std::string_view name) 
 }
 
 QueryParameter posted_chain_parameter() {
-  return {"chain", "the chain id in hex that the client signed for; another is E_CHAIN", "Hex"};
+  return {"chain", "the id of the chain for which the client signed, in hex; a mismatch returns E_CHAIN",
+          "Hex"};
 }
 
 }  // namespace circula::node::api

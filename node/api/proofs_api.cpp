@@ -223,14 +223,14 @@ void bundle(const ContextPtr& context, std::string_view kind, const Request& req
 
 std::vector<QueryParameter> bundle_parameters(const QueryParameter& own) {
   return with_witness_parameters(
-      {{"history", "1: with every leaf of its history", "YesOrNo"},
-       {"history_to", "every leaf up to and including this block", "Decimal"},
-       {"from", "begin of a period of posting time, with to"},
-       {"to", "end of the period, not in it"},
-       {"before", "what stood before a time"},
-       {"height", "what stood at a block, with it", "Decimal"},
+      {{"history", "1: prove the subject's complete history", "YesOrNo"},
+       {"history_to", "prove the history up to and including the block at this height", "Decimal"},
+       {"from", "prove the history posted from this time on; requires `to`"},
+       {"to", "end of the period, exclusive; requires `from`"},
+       {"before", "prove the subject as it was just before this time"},
+       {"height", "prove the subject as it was after the block at this height", "Decimal"},
        own,
-       {"timeout_ms", "how long to wait for a checkpoint, default 10000", "Patience"}});
+       {"timeout_ms", "how long to wait for a checkpoint, in milliseconds (default: 10000)", "Patience"}});
 }
 
 }  // namespace
@@ -240,16 +240,17 @@ Routes proof_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/records/{id}/receipt",
        Visibility::party,
-       {"getReceipt", "The receipt of a record, a file to keep", "Receipt"},
+       {"getReceipt", "Get a record's receipt, a proof file to save verbatim", "Receipt"},
        queued(context, ReadQueue::kLookup,
               [context](const Request& r, const Respond& respond) { receipt(context, r, respond); }),
-       with_witness_parameters({{"wait_ms", "how long to wait for finality, default 0", "Patience"}}),
+       with_witness_parameters(
+           {{"wait_ms", "how long to wait for finality, in milliseconds (default: 0)", "Patience"}}),
        {},
        {Code::E_NOT_PARTY, Code::E_NOT_FOUND, Code::E_FINALITY_STALLED, Code::E_WITHHELD}},
       {Method::get,
        "/v1/policy",
        Visibility::public_,
-       {"getPolicy", "The trust policy of this chain, c2sp.org/tlog-policy", "text/plain"},
+       {"getPolicy", "Get the chain's trust policy (c2sp.org/tlog-policy)", "text/plain"},
        queued(context, ReadQueue::kLookup,
               [context](const Request&) -> Answer {
                 return Response::text(200,
@@ -260,7 +261,7 @@ Routes proof_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/voters",
        Visibility::public_,
-       {"getVoters", "Who votes, proven from genesis: what a trust policy is renewed by", "Voters"},
+       {"getVoters", "Prove the current voters from genesis, for renewing a trust policy", "Voters"},
        queued(context, ReadQueue::kScan,
               [context](const Request&) -> Answer {
                 auto file = context->backend.voters_file();
@@ -274,7 +275,7 @@ Routes proof_routes(const ContextPtr& context) {
       {Method::get,
        "/v1/proofs",
        Visibility::public_,
-       {"getProofs", "Bundles that answer one question about several subjects", "Bundles"},
+       {"getProofs", "Get the bundles of several subjects for the same query", "Bundles"},
        queued(context, ReadQueue::kScan,
               [context](const Request& r, const Respond& respond) { bundle(context, {}, r, respond); }),
        bundle_parameters({"subjects", "up to 100 comma-separated subject keys", "", true}),
@@ -290,12 +291,15 @@ Routes proof_routes(const ContextPtr& context) {
          "/v1/proofs/" + name + "/{id*}",
          visibility,
          {"get" + openapi::camel_case(name) + "Proof",
-          "A bundle that proves a subject of kind " + name + ", its history or its absence", "Bundle"},
+          "Get a bundle for a subject of kind " + name + ", proving its value, history or absence", "Bundle"},
          queued(context, ReadQueue::kLookup,
                 [context, name](const Request& r, const Respond& respond) {
                   bundle(context, name, r, respond);
                 }),
-         bundle_parameters({"outline", "1: omit the inner leaves, which /v1/lines returns", "YesOrNo"}),
+         bundle_parameters(
+             {"outline",
+              "1: return only the first two and last two history leaves; /v1/lines returns the others",
+              "YesOrNo"}),
          {},
          errors});
   }

@@ -222,7 +222,9 @@ Routes reader_routes(const ContextPtr& context) {
                   [context](const Request& request) { return list_readers(context->backend, request); }),
            {{"of", "the key of a subject that the caller can read"},
             {"with", "the code of an organisation that deals with the owners of a public subject"},
-            {"pass", "the subject's history root, from a reader, if the caller cannot read it"},
+            {"pass",
+             "the subject's history root, obtained from one of its readers; required if the caller cannot "
+             "read the subject"},
             {"keys", "comma-separated public keys"},
             {"documents", "1 adds the subject's documents"}}}};
 }

@@ -389,21 +389,20 @@ Routes search_routes(const ContextPtr& context) {
         },
         request, respond);
   };
-  return {
-      {Method::get,
-       "/v1/search",
-       Visibility::public_,
-       {"search", "What is public, by words of its name, a number, an id or the digest of a file", "Found"},
-       later(context, handler, Reads::kFinal),
-       {{"q",
-         "words of a title or an organisation, a certificate or voucher number, an id or its beginning, "
-         "the SHA-256 of a file",
-         "", true},
-        {"kind", "comma-separated kinds to search by words: asset, product, listing, catalogue, org"},
-        {"limit", "how many", "Limit"},
-        {"cursor", "of the page before"}},
-       {},
-       {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
+  return {{Method::get,
+           "/v1/search",
+           Visibility::public_,
+           {"search", "Search public data by name, number, id or file digest", "Found"},
+           later(context, handler, Reads::kFinal),
+           {{"q",
+             "words from the name of a title or organisation, a certificate or voucher number, an id or id "
+             "prefix, or the SHA-256 of a file",
+             "", true},
+            {"kind", "comma-separated kinds to search by words: asset, product, listing, catalogue, org"},
+            {"limit", "the page size", "Limit"},
+            {"cursor", "the cursor from the previous page's `next`"}},
+           {},
+           {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }
 
 }  // namespace circula::node::api

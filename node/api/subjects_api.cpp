@@ -360,20 +360,20 @@ Handler public_list_handler(const ContextPtr& context) {
 
 const std::vector<QueryParameter>& history_query() {
   static const std::vector<QueryParameter> query = {
-      {"from", "first point of the period: a log size, height:N, a date or a time"},
-      {"to", "point that ends the period"},
-      {"at", "what stood at a point, with it"},
-      {"order", "default asc", "Sorting"},
-      {"limit", "how many", "Limit"},
-      {"cursor", "of the page before"}};
+      {"from", "start of the period, inclusive: a log size, height:N, a date or a time"},
+      {"to", "end of the period, exclusive: a log size, height:N, a date or a time"},
+      {"at", "return the history as of this log size, height:N, date or time; a height or time is inclusive"},
+      {"order", "asc for oldest first (default), or desc for newest first", "Sorting"},
+      {"limit", "the page size", "Limit"},
+      {"cursor", "the cursor from the previous page's `next`"}};
   return query;
 }
 
 std::vector<QueryParameter> list_query(const std::string& kind) {
-  return {{"prefix", "of the keys: " + kind + " and /, then any beginning of an id", "", true},
-          {"after", "the key before the first one wanted"},
-          {"limit", "how many", "Limit"},
-          {"view", "1: with the fields", "YesOrNo"}};
+  return {{"prefix", "the key prefix: " + kind + ", a slash and, optionally, the start of an id", "", true},
+          {"after", "the subject key after which to start"},
+          {"limit", "the page size", "Limit"},
+          {"view", "1: include each subject's fields", "YesOrNo"}};
 }
 
 }  // namespace
@@ -382,12 +382,14 @@ Routes subject_routes(const ContextPtr& context) {
   Routes routes;
   std::vector<QueryParameter> public_query = list_query("a public kind");
   public_query.push_back(
-      {"ids", fmt::format("up to {} comma-separated ids to select; in a session, also of a private kind",
-                          kListedIdsMax)});
+      {"ids",
+       fmt::format(
+           "up to {} comma-separated ids to select; with a session, `prefix` may also be a private kind",
+           kListedIdsMax)});
   routes.push_back({Method::get,
                     "/v1/subjects",
                     Visibility::public_,
-                    {"listSubjects", "Keys of public subjects, in order", "Subjects"},
+                    {"listSubjects", "List public subjects in order of key", "Subjects"},
                     public_list_handler(context),
                     std::move(public_query),
                     {},
@@ -395,7 +397,7 @@ Routes subject_routes(const ContextPtr& context) {
   routes.push_back({Method::get,
                     "/v1/state",
                     Visibility::regulator,
-                    {"listState", "Keys of subjects of every kind, in order", "Subjects"},
+                    {"listState", "List subjects of any kind in order of key", "Subjects"},
                     queued(context, ReadQueue::kScan,
                            [context](const Request& r) { return list(*context, r, "/v1/state", true); }),
                     list_query("a kind"),
@@ -413,7 +415,7 @@ Routes subject_routes(const ContextPtr& context) {
         {Method::get,
          "/v1/subjects/" + name + "/{id*}",
          visibility,
-         {getter, "The present value of a subject of kind " + name, openapi::subject_schema(name)},
+         {getter, "Get the current value of a subject of kind " + name, openapi::subject_schema(name)},
          queued(context, ReadQueue::kLookup,
                 [context, name](const Request& r) { return show(*context, name, r); }),
          {},
@@ -435,11 +437,15 @@ Routes subject_routes(const ContextPtr& context) {
                         {},
                         errors});
     };
-    add(kWhole, {"get" + title + "History", "What happened to a subject of kind " + name, "History"});
+    add(kWhole, {"get" + title + "History", "Get the history of a subject of kind " + name, "History"});
     if (kind.kind == ledger::SubjectKind::kAccount || kind.kind == ledger::SubjectKind::kIncome)
-      add(kLines, {"get" + title + "Lines", "Of its history only what a statement needs", "Lines"});
+      add(kLines,
+          {"get" + title + "Lines",
+           "Get the history of an account or income with only the fields that a statement needs", "Lines"});
     if (kind.kind == ledger::SubjectKind::kAccount)
-      add(kMovements, {"getBankMovements", "Postings of a bank account, with value dates", "BankMovements"});
+      add(kMovements,
+          {"getBankMovements", "List the postings of an exchange's bank account, with their value dates",
+           "BankMovements"});
   }
   return routes;
 }

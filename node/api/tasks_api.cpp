@@ -362,7 +362,7 @@ Routes task_routes(const ContextPtr& context) {
         {"changed_since",
          "with `for`: include the changes of shares from this time on, instead of the last 30 days"},
         {"limit", "the number of open subjects to examine", "Limit"},
-        {"cursor", "of the page before"}},
+        {"cursor", "the cursor from the previous page's `next`"}},
        {},
        {Code::E_CURSOR, Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }

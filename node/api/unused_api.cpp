@@ -90,7 +90,7 @@ Routes unused_routes(const ContextPtr& context) {
            Visibility::public_,
            {"listUnused", "Count unused assets and catalogue entries by holder and province", "Unused"},
            when_followed(context, std::bind_front(list_unused_totals, backend)),
-           {{"limit", "the page size", "Limit"}, {"cursor", "from the previous page"}},
+           {{"limit", "the page size", "Limit"}, {"cursor", "the cursor from the previous page's `next`"}},
            {},
            {Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}},
           {Method::get,
@@ -100,9 +100,9 @@ Routes unused_routes(const ContextPtr& context) {
            when_followed(context, std::bind_front(list_unused_items, backend)),
            {{"holder", "the holder's oid", "", true},
             {"kind", "asset or catalogue", "", true},
-            {"province", "of the assets; empty for nationwide data"},
+            {"province", "the province of the assets; empty for nationwide data"},
             {"limit", "the page size", "Limit"},
-            {"cursor", "from the previous page"}},
+            {"cursor", "the cursor from the previous page's `next`"}},
            {},
            {Code::E_QUOTA, Code::E_UNAVAILABLE, Code::E_NO_VIEWS}}};
 }

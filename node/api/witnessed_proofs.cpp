@@ -12,8 +12,8 @@
 namespace circula::node::api {
 
 std::vector<QueryParameter> with_witness_parameters(std::vector<QueryParameter> query) {
-  query.push_back({"witnesses", "outside witnesses that must cosign: names separated by commas, or all"});
-  query.push_back({"quorum", "how many of those witnesses suffice, default all", "Decimal"});
+  query.push_back({"witnesses", "the comma-separated names of the witnesses that must cosign, or `all`"});
+  query.push_back({"quorum", "how many of `witnesses` must cosign (default: all)", "Decimal"});
   return query;
 }
 

@@ -57,7 +57,7 @@ json::array parameters_of(const Route& route, const Path& path) {
   json::array parameters;
   for (const std::string& name : path.parameters) {
     json::object parameter{{"name", name}, {"in", "path"}, {"required", true}, {"schema", text()}};
-    if (name == path.rest) parameter["description"] = "May have several parts, with / or %2F between them";
+    if (name == path.rest) parameter["description"] = "May contain several segments, separated by / or %2F";
     parameters.push_back(std::move(parameter));
   }
   for (const QueryParameter& one : route.query) {
@@ -136,8 +136,8 @@ void put_refusals(json::object& responses, const Route& route, json::object& sha
 json::object responses_of(const Route& route, json::object& shared) {
   json::object responses;
   for (const std::uint16_t status : route.operation.statuses) {
-    json::object response{
-        {"description", status == 304 ? "It is as If-None-Match says" : route.operation.summary}};
+    json::object response{{"description", status == 304 ? "Not modified: the ETag matches If-None-Match"
+                                                        : route.operation.summary}};
     if (has_content(status)) response["content"] = answer_content(route);
     responses[std::to_string(status)] = std::move(response);
   }
@@ -196,10 +196,12 @@ std::string document(std::span<const Route> routes, Schemas values, const std::s
   all.merge(values);
   assert(values.empty() && "two schemas have one name");
   for (const auto& [name, schema] : all) schemas[name] = schema;
-  const json::object session{{"type", "http"}, {"scheme", "bearer"}, {"description", "Of POST /v1/session"}};
-  const json::object operator_token{{"type", "http"},
-                                    {"scheme", "bearer"},
-                                    {"description", "The file operator.token in the node's data directory"}};
+  const json::object session{
+      {"type", "http"}, {"scheme", "bearer"}, {"description", "The token that POST /v1/session returns"}};
+  const json::object operator_token{
+      {"type", "http"},
+      {"scheme", "bearer"},
+      {"description", "The contents of the file operator.token in the node's data directory"}};
   return json::serialize(json::object{
       {"openapi", "3.1.0"},
       {"info", json::object{{"title", "Circula node"},

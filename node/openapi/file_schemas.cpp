@@ -15,7 +15,7 @@ Schema envelope_schema() {
 }
 
 Schema receipt_schema() {
-  return object("A record's entry in the log",
+  return object("A proof file for one record and its outcome",
                 {has("format", word_of({"circula-receipt-1", "circula-receipt-2"})), proof_words(),
                  has("outcome", object({has("number", decimal()), has("name", text())})),
                  has("entry", base64()), has("record", base64()),
@@ -44,7 +44,7 @@ Schema bundle_schema() {
                                   may_have("before_ms", decimal()), may_have("height", decimal())});
   const Schema leaf = object({has("entry", decimal()), has("effect", base64())});
   return object(
-      "What a subject is, was, or went through",
+      "A proof file for a subject's value, absence or history",
       {has("format", word_of({"circula-bundle-1"})),
        has("kind", word_of({"absence", "state", "history", "history-to", "period", "as-of"})), proof_words(),
        has("subject", text()), has("question", question), may_have("value", base64()),
@@ -62,13 +62,13 @@ Schemas file_schemas() {
       {"EntryProofs", entry_proofs_schema()},
       {"Bundle", bundle_schema()},
       {"Bundles",
-       object("Bundles in the order of their subjects", {has("bundles", list_of(named("Bundle")))})},
-      {"Voters", object("Who votes, proven from genesis",
+       object("Bundles, in the order of the requested subjects", {has("bundles", list_of(named("Bundle")))})},
+      {"Voters", object("A proof of the current voters from genesis",
                         {has("format", word_of({"circula-voters-1"})), has("voters", base64())})},
-      {"Evidence", object("What a member did against the rules",
+      {"Evidence", object("An evidence file, which proves a node's misconduct",
                           {has("format", word_of({"circula-evidence-2"})), has("evidence", base64())})},
       {"GenesisFile",
-       object("genesis.json",
+       object("The file genesis.json: the founding configuration of a chain",
               {has("format", word_of({"circula-genesis-1", "circula-genesis-2"})), has("genesis", base64()),
                has("signatures", list_of(object({has("key", hex()), has("signature", base64())}))),
                may_have("view", named("Genesis"))})},

@@ -30,7 +30,7 @@ Schema entry_schema(std::string_view says, const Members& common) {
 Schemas log_schemas() {
   return {
       {"Block",
-       object("A block without its bodies; block 0 is genesis, which nobody proposed",
+       object("A block without its bodies. Block 0 is genesis, which has no proposer",
               {has("height", decimal()), has("hash", hex()), time("time"),
                has("kind", word_of({"genesis", "records", "first_of_term", "configuration", "recovery"})),
                may_have("parent", hex()), may_have("term", decimal()), may_have("proposer", number()),
@@ -65,12 +65,13 @@ Schemas log_schemas() {
                           has("scope", word_of({"none", "own", "supervised", "all"})), has("chain_id", hex()),
                           may_have("proof", named("ChangesProof"))})},
       {"EffectsToLocate",
-       object("Effects, each by its subject's key and its number in that subject's history",
+       object("The effects to locate, each identified by its subject's key and its sequence number in that "
+              "subject's history",
               {has("effects", list_of(object({has("subject", text()), has("seq", decimal())})))})},
       {"LocatedEffects", object("The log index of each effect, in the order of the request",
                                 {has("entries", list_of(decimal()))})},
       {"Event", entry_schema("An entry of the log with the time of its block", time("time"))},
-      {"Events", object("Pass `after` on to go on from here",
+      {"Events", object("A page of events. To continue, pass `after` in the next request",
                         {has("events", list_of(named("Event"))), may_have("after", decimal()),
                          has("log_size", decimal())})},
   };

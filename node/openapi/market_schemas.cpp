@@ -7,7 +7,7 @@ namespace {
 Schema month() { return named("Month"); }
 
 Schema counts_schema() {
-  return object("How many there were at the end of a month; in the present one, up to now",
+  return object("The counts at the end of a month, or to date for the current month",
                 {has("month", month()),
                  has("institutions", list_of(object({has("kind", text()), has("count", number())}))),
                  has("products", number()),
@@ -24,13 +24,12 @@ Schema sales_schema() {
   const Schema by_role = object({has("roles", list_of(text())), has("value_minor", decimal())});
   const Schema quarter = object({has("from", month()), has("to", month()),
                                  has("exchanges", list_of(by_exchange)), has("roles", list_of(by_role))});
-  return object("What was sold in one currency",
-                {has("currency", text()), has("periods", list_of(period)), has("quarters", list_of(quarter)),
-                 has("waiting", number())});
+  return object("The sales in one currency", {has("currency", text()), has("periods", list_of(period)),
+                                              has("quarters", list_of(quarter)), has("waiting", number())});
 }
 
 Schema keyed_by(const std::string& key, const Schema& value) {
-  return {{"type", "object"}, {"description", "By " + key}, {"additionalProperties", value}};
+  return {{"type", "object"}, {"description", "Keyed by " + key}, {"additionalProperties", value}};
 }
 
 Schema market_report_schema() {
@@ -111,7 +110,7 @@ Schemas market_schemas() {
                                           has("version", decimal()), has("of", text()),
                                           has("since", named("Month")), may_have("value_minor", decimal())}),
                                   {named("SubjectFields")})},
-          {"MarketLines", object("What a figure of the market counts",
+          {"MarketLines", object("A page of the subjects that a market figure counts",
                                  {time("ledger_time"), has("from", named("Month")), has("to", named("Month")),
                                   has("subjects", list_of(named("MarketLine"))), may_have("next", text())})},
           {"MarketReport", market_report_schema()},
@@ -132,7 +131,7 @@ Schemas market_schemas() {
           {"CoverageFigure", word_of({"claimed", "attested", "members", "with_cdo"})},
           {"MarketCounts", counts_schema()},
           {"MarketSales", sales_schema()},
-          {"Market", object("The market in monthly figures",
+          {"Market", object("Monthly market statistics",
                             {time("ledger_time"), has("from", named("Month")), has("to", named("Month")),
                              has("months", list_of(named("MarketCounts"))),
                              has("sales", list_of(named("MarketSales")))})}};

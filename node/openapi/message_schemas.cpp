@@ -107,7 +107,7 @@ Schema record_bodies() {
   }
   choices.push_back(object(
       {has("type", number()), has("type_version", number()), may_have("type_name", {{"type", "null"}})}));
-  return {{"description", "What was signed"}, {"anyOf", std::move(choices)}};
+  return {{"description", "The type and body of a signed record"}, {"anyOf", std::move(choices)}};
 }
 
 Schema effect_fields() {
@@ -116,7 +116,7 @@ Schema effect_fields() {
     choices.push_back(object({has("type", always(number)), has("name", word_of({row.name})),
                               has("fields", named(row.fields()->name()))}));
   }
-  return {{"description", "What has changed"}, {"anyOf", std::move(choices)}};
+  return {{"description", "The type and fields of an effect"}, {"anyOf", std::move(choices)}};
 }
 
 // The keys for which Rules::find_subject_fields() selects the row.

@@ -19,7 +19,7 @@ Members member_of_chain() {
 
 Schema status_schema() {
   return object(
-      "The node, its chain and how far it is",
+      "The status and progress of the node and its chain",
       {has("node", number()),
        has("role", word_of({"follower", "pre-candidate", "candidate", "leader", "learner", "guest", "leaving",
                             "left"})),
@@ -83,11 +83,11 @@ Schema node_schema() {
 }
 
 Schema rules_schema() {
-  const Schema plan = object("What officers have signed, until it is in force",
+  const Schema plan = object("The agreed upgrade and the officers who signed it, until it takes effect",
                              {has("number", number()), has("program", text()), time("from"),
                               has("signed", list_of(object({has("officer", hex()), has("oid", text())}))),
                               has("waits_for", text())});
-  return object("By which rules records are executed",
+  return object("The rules version in force, the highest that this node supports, and any agreed upgrade",
                 {has("in_force", number()), has("known", number()), has("agreed", or_null(plan))});
 }
 
@@ -96,7 +96,7 @@ Schema rules_schema() {
 Schemas node_schemas() {
   return {
       {"Problem",
-       object("RFC 9457, out of the table of /v1/errors",
+       object("An error response (RFC 9457), with a code that /v1/errors lists",
               {has("type", text()), has("title", text()), has("status", number()), has("detail", text()),
                may_have("message", named("UserMessage")), has("remedy", text()), has("code", text()),
                has("retryable", flag()), has("fields", list_of(text())), has("trace", text()),
@@ -106,7 +106,7 @@ Schemas node_schemas() {
               {has("id", text()), has("arguments", list_of(any_of({text(), named("UserMessage")})))})},
       {"Status", status_schema()},
       {"Finding",
-       object("What is wrong with a node",
+       object("A fault detected on a node",
               {has("finding", text()), has("node_id", number()), time("since"), may_have_time("until"),
                has("text", text()), may_have("message", named("UserMessage")), has("remedy", text()),
                may_have("remedy_message", named("UserMessage")), may_have("command", text()),
@@ -114,11 +114,11 @@ Schemas node_schemas() {
       {"PendingRecovery",
        object("An officer key that an exchange registered for an institution",
               {has("institution", text()), has("exchange", text()), has("public_key", hex())})},
-      {"Words", object("A sentence in both languages", {has("en", text()), has("zh", text())})},
-      {"Summary", object("How the chain is, and what to do first",
+      {"Words", object("A sentence in English and Chinese", {has("en", text()), has("zh", text())})},
+      {"Summary", object("The cluster's health, and the first action to take if it is degraded",
                          {has("state", word_of({"running", "at_risk", "not_final", "stopped", "unknown"})),
                           has("en", text()), has("zh", text())})},
-      {"Nodes", object("Which nodes count",
+      {"Nodes", object("The cluster's health, and whether each node is part of the quorum",
                        {has("summary", named("Summary")), has("node", number()), has("leader", number()),
                         has("final_height", decimal()), has("nodes", list_of(named("Node")))})},
       {"Node", node_schema()},
@@ -126,7 +126,7 @@ Schemas node_schemas() {
        object("Ledger time", {time("ledger_time"), clock_of_chain(), has("height", decimal())})},
       {"Rules", rules_schema()},
       {"PostedPlan", object({has("plan", base64url()), may_have("chain", hex())})},
-      {"Outcome", object("A code: what it means and what to do",
+      {"Outcome", object("An outcome code, with its cause and remedy",
                          {has("number", number()), has("code", text()),
                           has("stage", word_of({"admission", "execution", "node", "client"})),
                           has("http_status", number()), has("retryable", flag()), has("exit_code", number()),
@@ -134,18 +134,18 @@ Schemas node_schemas() {
                           has("test", or_null(text())), has("reserved", flag())})},
       {"Outcomes", object({has("errors", list_of(named("Outcome")))})},
       {"Rejections",
-       object("What the node has refused, newest first",
+       object("The envelopes that the node recently refused, newest first",
               {has("rejections", list_of(object({has("code", text()), time("wall"), details(),
                                                  may_have("envelope", hex()), may_have("key", hex())})))})},
       {"HeldEvidence",
-       object("What the node holds against members",
+       object("The evidence of node misconduct that this node has collected",
               {has("evidence", list_of(object({has("id", hex()), has("kind", text()), has("signer", number()),
                                                has("reason", text())})))})},
       {"Peers",
        object({has("peers", list_of(object({member_of_chain(), has("acknowledged_height", decimal()),
                                             has("cosigned_height", decimal()), has("failures", decimal()),
                                             has("address", text())})))})},
-      {"OpenApi", {{"type", "object"}, {"description", "OpenAPI 3.1"}}},
+      {"OpenApi", {{"type", "object"}, {"description", "An OpenAPI 3.1 document"}}},
   };
 }
 

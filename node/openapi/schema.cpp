@@ -46,11 +46,12 @@ Schema text() { return {{"type", "string"}}; }
 
 Schemas value_schemas() {
   return {
-      {"Decimal", text_like("A number of 64 bits", "^-?(0|[1-9][0-9]*)$")},
-      {"Hex", text_like("Bytes", R"(^(([0-9a-f]{2})*|\[withheld\])$)")},
-      {"Base64", text_like("Bytes, padded", "^[A-Za-z0-9+/]*={0,2}$")},
-      {"Base64url", text_like("Bytes, without padding", R"(^([A-Za-z0-9_-]*|\[withheld\])$)")},
-      {"Time", {{"type", "string"}, {"format", "date-time"}, {"description", "RFC 3339, at UTC+8"}}},
+      {"Decimal", text_like("A 64-bit integer as a decimal string", "^-?(0|[1-9][0-9]*)$")},
+      {"Hex", text_like("Bytes in lower-case hex", R"(^(([0-9a-f]{2})*|\[withheld\])$)")},
+      {"Base64", text_like("Bytes in base64, with padding", "^[A-Za-z0-9+/]*={0,2}$")},
+      {"Base64url", text_like("Bytes in base64url, without padding", R"(^([A-Za-z0-9_-]*|\[withheld\])$)")},
+      {"Time",
+       {{"type", "string"}, {"format", "date-time"}, {"description", "A time in RFC 3339 format, at UTC+8"}}},
       {"ObjectId", text_like("The id of an object, such as as-…", "^([a-z]{2}-[0-9a-z]{26}|[0-9a-f]*)$")},
   };
 }
