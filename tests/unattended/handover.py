@@ -1,4 +1,4 @@
-"""The exchange hands its chain over to the recommended layout during trade, as in docs/operations/install.md."""
+"""The exchange hands its chain over to the recommended layout during trade, as in docs/operations/handover.md."""
 from clock import wait_until
 from consortium import Node, node_url, peer_address
 from market import Market
