@@ -1,6 +1,7 @@
 // Follows a change of voters when a proof reveals it (docs/reference/proofs.md, "Trust policy").
 //
 // Trust passes only through handovers that the trusted voters signed, so a node can delay a renewal but not cause one.
+// A proof by the trusted voters costs no extra request.
 // Thread rule: as for the client.
 #pragma once
 

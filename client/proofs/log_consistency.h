@@ -1,4 +1,5 @@
-// Proves that one checkpoint extends another, from the tiles of a node's log.
+// Proves that one checkpoint extends another, from the tiles of a node's log. Every node serves tiles, and a proof
+// costs at most two requests for each level of the tree.
 #pragma once
 
 #include "client/nodes/node_client.h"

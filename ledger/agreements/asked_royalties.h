@@ -1,4 +1,6 @@
 // What is made by licence owes the titles that it is made of: its agreement pays the royalty that each licence asks for (I17).
+//
+// An agreement that could underpay is rejected instead of adjusted, so that statements follow from the signed terms.
 #pragma once
 
 #include <string>

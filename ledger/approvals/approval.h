@@ -4,6 +4,8 @@
 //  1. an approval's id is the start of its draft's record id, so the id authenticates the draft;
 //  2. every stored signature is valid for the draft on this chain;
 //  3. an approval never affects the draft's outcome. The draft is submitted as an ordinary envelope.
+//
+// A request has no note, because such text could contradict the signed bytes.
 #pragma once
 
 #include "ledger/approvals/approval.pb.h"

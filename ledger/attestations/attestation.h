@@ -1,4 +1,7 @@
 // Attestation lookups, for the rules that require one and for clients. Each lookup reads one subject.
+//
+// All kinds share one record type, because they are issued, expire and are revoked alike. Derived keys let a gate use
+// one read, and make absence provable.
 #pragma once
 
 #include "ledger/attestations/attestation.pb.h"

@@ -2,6 +2,9 @@
 //
 // Policies are read from the block's state, not through the Execution. A record's read set therefore does not depend
 // on them, and the check costs one cached lookup per signature if there is no policy.
+//
+// Policies bind every signer, because some rules count signatures without requiring them. Approvals are logged because
+// the inbox omits drafts signed as files.
 #pragma once
 
 #include "ledger/controls/policy.pb.h"

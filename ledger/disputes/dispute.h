@@ -4,6 +4,10 @@
 //  1. a milestone has at most one open dispute, which disputed/<contract> names;
 //  2. during the dispute's stay, only its outcome moves the milestone's money;
 //  3. the record that sets an outcome also executes it, as a bill or as a refund.
+//
+// An outcome is a price instead of a refund, so it means the same before and after settlement. Evidence is limited per
+// side, so that neither can silence the other. A withdrawal of consent reopens the window only once, because
+// withdrawals can recur.
 #pragma once
 
 #include "ledger/disputes/dispute.pb.h"

@@ -5,6 +5,8 @@
 
 namespace circula::ledger {
 
+// The digest travels as an expectation, because released record bodies cannot gain a field. Clients take it from the
+// dry run, and so need no copy of the rules.
 std::string reviewed_key(const ReviewedState& state) {
   std::string lines = "circula/v1/reviewed\n";
   for (const auto& [key, description] : state) lines.append(key).append(" ").append(description).append("\n");

@@ -1,6 +1,9 @@
 // Graduated tariffs: each unit costs the price of its own tier, and a month's sum is rounded once.
 //
 // Invariant: tariff/<listing>/<price version> never changes, so a purchase order and its contract keep their tariff.
+//
+// The tolerance is part of the tariff because a buyer can always deduct it, so the seller prices it in. The last tier
+// can be closed because price lists often end with "on request".
 #pragma once
 
 #include "ledger/market/tariff.pb.h"

@@ -1,4 +1,6 @@
 // The approvals that the author of a KEY record needs in order to change who controls another organisation.
+//
+// Voters sign a recovery itself, because its delay already provides a proposal's veto window.
 #pragma once
 
 #include <string>

@@ -4,6 +4,8 @@
 // it, and the buyer's final count accepts it.
 //
 // Invariants (I43): 1. a final count never changes; 2. a count's bill is the tariff's price, capped at the hold.
+//
+// Counts are running totals, so gateways need no exactly-once delivery.
 #pragma once
 
 #include "ledger/metering/usage.pb.h"

@@ -30,6 +30,7 @@ Result<void> require_supervisor(Execution& execution, const std::string& approve
                            organisation_out_of_scope(field));
 }
 
+// This is not a resolution, because resolutions are public and their voters cannot read the payout.
 Result<void> take_over_payout(Execution& execution, const proto::PayoutTakeOver& body) {
   const std::string field = "take_over.payout";
   CIRCULA_TRY(const auto payout, execution.find_object<proto::PayoutState>(body.payout(), field));

@@ -6,6 +6,8 @@
 //  1. no record reduces cash below 0, so every debt to another exchange is covered by money at the debtor's bank;
 //  2. no move raises the amount that an exchange is owed above its limit;
 //  3. refusals disclose no figure of a position, which members cannot read.
+//
+// The position stores the pending payouts, because adding them up would take unbounded reads.
 #pragma once
 
 #include "ledger/money/funds.pb.h"

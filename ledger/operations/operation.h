@@ -4,6 +4,8 @@
 //  1. each resource is licensed to the operator by an ordinary grant/, which ends no later than the operation;
 //  2. an operator has a resource under at most one operation at a time;
 //  3. an operation expires without deadline processing, so rules compare its end with ledger time.
+//
+// A product's unit is fixed because a smaller unit would raise the price.
 #pragma once
 
 #include "ledger/assets/operated.h"

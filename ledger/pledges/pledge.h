@@ -5,6 +5,8 @@
 //  1. a holder's pledged shares never exceed its holding, and move only when their pledge is enforced;
 //  2. a pledge is listed, and is an open item of its holder and its lender, exactly while it is open;
 //  3. a pledge blocks only actions that its holder could block.
+//
+// `enforce` repeats the title, right and ppm because the purchaser cannot read the private pledge.
 #pragma once
 
 #include "ledger/assets/pledged_shares.h"

@@ -1,5 +1,7 @@
 // Since rules 4, a licensor cannot end a sole or exclusive licence alone: not by revoking it or its parent, and not by
 // deregistering or retiring the title (I47).
+//
+// The forum is fixed at the grant, so that the licensor cannot look for a willing arbitrator.
 #pragma once
 
 #include <map>

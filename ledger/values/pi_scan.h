@@ -36,8 +36,7 @@
 //   link           The same in the path of a link: after `://` and a `/`, with no space, byte from 0x80 on, `?`
 //                  or `#` since the `://`.
 //   file name      An e-mail address whose domain ends in the extension of an image or a data file.
-//   mailbox        An e-mail address whose local part names a department, or whose domain is reserved for
-//                  examples. Letters match in either case.
+//   mailbox        An e-mail address whose local part names a department. Letters match in either case.
 //
 // The finding is the one with the smallest offset of its first byte; at one offset the order above decides.
 #pragma once
