@@ -5,7 +5,7 @@ import os
 import unittest
 
 from connector_market import EXCHANGE, api_setting, await_value
-from folder_market import FolderTest, attempt
+from folder_market import FolderTest, attempt, digest_of
 
 LISTERS = ["provider", "exchange-a"]
 
@@ -78,6 +78,11 @@ class Offers(HazardTest):
             self.assertEqual(
                 self.draft_hazard("provider", "listing", "offer", self.seller.offer(unit=unit).listing), expected
             )
+
+    def test_an_offer_sells_only_one_seat(self):
+        offer = "listing", "offer", self.seller.offer(unit="seat").listing, "--max-quantity"
+        self.assertIsNone(self.draft_hazard("provider", *offer, 1))
+        self.assertEqual(self.draft_hazard("provider", *offer, 2), "uncounted_unit")
 
     def test_an_arbitrator_that_shares_in_the_income_cannot_rule(self):
         sale = self.on_sale()
@@ -205,6 +210,16 @@ class Payments(HazardTest):
         self.market.run("provider", "connector", "withdraw", "buses.csv", "--for", self.sale["product"], "--yes")
         self.assertEqual(self.draft_hazard("provider", *self.settlement(contract)), "unfetched_file")
         self.connector.await_problem("unserved", contract)
+
+    def test_an_acknowledgement_does_not_cover_the_replacement_of_a_rejected_file(self):
+        contract, target = self.delivered(), ("--for", self.sale["product"], "--yes")
+        self.market.submit("buyer", "delivery", "acknowledge", contract)
+        self.market.submit("buyer", "acceptance", "reject", contract, "--findings", self.seller.document())
+        self.market.run("provider", "connector", "publish", self.seller.file("buses.csv", b"corrected"), *target)
+        self.seller.await_status(contract, "delivered")
+        self.seller.advance("--by", "9d")
+        self.market.run("provider", "connector", "withdraw", digest_of(b"corrected"), *target)
+        self.assertEqual(self.draft_hazard("provider", *self.settlement(contract)), "unfetched_file")
 
     def test_another_name_does_not_replace_the_file(self):
         def publishing(name):

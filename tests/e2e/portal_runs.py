@@ -100,6 +100,7 @@ class Runs(PortalTest):
         self.assertEqual(self.statuses(before, after), ["in_run", "unknown"])
         self.assert_outcomes(
             (self.run_of(after), "E_STATE"),
+            (self.run_of(after, checked=False), "E_STATE"),
             (self.run_of(before, checked=True), "E_STATE"),
             (self.run_of(after, checked=True), "201"),
         )

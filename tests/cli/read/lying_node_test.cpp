@@ -9,6 +9,7 @@
 #include "client/nodes/names.h"
 #include "crypto/encoding.h"
 #include "ledger/format/genesis_file.h"
+#include "ledger/proof/bundle.h"
 #include "ledger/proof/trust_policy.h"
 #include "ledger/values/calendar.h"
 #include "tests/cli/lying_node.h"
@@ -255,6 +256,26 @@ TEST_F(LyingNode, cannot_end_a_history_by_a_proof_of_before_it_began) {
   };
   const CommandRun told = ask(history);
   EXPECT_EQ(told.exit, 6) << told.out << told.err;
+}
+
+TEST_F(LyingNode, cannot_pass_old_state_under_the_newest_checkpoint) {
+  ASSERT_EQ(ask({"context", "set", "--trust", policy_}, false).exit, 0);
+  (void)record(registration("member", 600));
+  const std::string buyer = "org/" + chain.oid("buyer");
+  const ledger::StateAnswer old_state = chain.ledger().prove(buyer).value();
+  rename("buyer", 1);
+  ASSERT_EQ(ask({"proof", buyer}).exit, 0);
+
+  const crypto::Policy policy = ledger::make_policy(chain.genesis());
+  const std::string note = backend.final_checkpoint().note;
+  const std::string old_bundle =
+      ledger::make_bundle({old_state, backend.index(), note, policy}, ledger::AskState{}).value();
+  alter_ = [&](const std::string& path, Response& response) {
+    if (path == "/v1/proofs/" + buyer) response.body = old_bundle;
+  };
+  const CommandRun refused = ask({"proof", buyer});
+  EXPECT_EQ(refused.exit, 6) << refused.out << refused.err;
+  EXPECT_EQ(ask({"proof", buyer, "--allow-stale"}).exit, 0) << "the bundle is valid";
 }
 
 // `verify` accepted the file: it proves something, but not what was asked.

@@ -142,6 +142,14 @@ TEST_F(TasksApi, tell_the_waiting_party_since_when_and_who_takes_over) {
   EXPECT_EQ(testing::text(task, "escalates_to"), chain.oid("exchange"));
 }
 
+TEST_F(TasksApi, are_late_from_a_deadline_that_is_earlier_than_their_patience) {
+  const auto page = get("/v1/tasks?kind=order&waiting=" + chain.oid("buyer"), "buyer").json();
+  const boost::json::value task = page.at("subjects").at(0).at("tasks").at(0);
+  ASSERT_EQ(testing::text(task, "action"), "answer_order");
+  ASSERT_NE(testing::text(task, "due_ms"), "");
+  EXPECT_EQ(testing::text(task, "late_from_ms"), testing::text(task, "due_ms"));
+}
+
 TEST_F(TasksApi, remind_of_a_returned_payout_until_the_next_request) {
   chain.fund("merchant", 100);
   chain.must(chain.returned_spec(chain.order_payout("merchant", 100), "returned"));
@@ -151,6 +159,17 @@ TEST_F(TasksApi, remind_of_a_returned_payout_until_the_next_request) {
   (void)chain.order_payout("merchant", 100);
   backend.finalise();
   EXPECT_EQ(own("merchant"), "");
+}
+
+TEST_F(TasksApi, remind_of_a_returned_payout_although_another_was_ordered_before_the_return) {
+  chain.fund("merchant", 100);
+  const auto returned = chain.order_payout("merchant", 60);
+  chain.advance_ms(60'000);
+  (void)chain.order_payout("merchant", 40);
+  chain.advance_ms(60'000);
+  chain.must(chain.returned_spec(returned, "returned"));
+  backend.finalise();
+  EXPECT_EQ(own("merchant"), "order_payout_again ");
 }
 
 TEST_F(TasksApi, a_deal_has_its_standing_and_its_price_after_a_refund) {
