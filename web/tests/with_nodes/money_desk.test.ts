@@ -1,4 +1,4 @@
-// The month of docs/guides/daily-work.md, on a deployed exchange whose two clerks each hold only their own key. Each test
+// The month of docs/guides/clerk.md, on a deployed exchange whose two clerks each hold only their own key. Each test
 // continues from the one before it.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -27,13 +27,12 @@ import {
   withdraw,
 } from "./month_end.ts";
 import { submitKeys } from "./people.ts";
+import { type Frame, picture } from "./picture.ts";
 import { confirm } from "./signing.ts";
 import { act, passTime, site } from "./site/deployment.ts";
 import { inspect, startApp } from "./site/devices.ts";
 import { exchangeOid, signInStaff, useStaffedExchange } from "./site/staff.ts";
 import { shows, signedIn } from "./site/steps.ts";
-
-const { CIRCULA_PICTURES: pictures } = process.env;
 
 const trades = ["物流", "保险", "航运", "地图", "能源", "零售", "咨询", "出行", "建设", "农业"];
 const buyers = trades.map((trade, at) => ({ home: `buyer-${at}`, name: `远帆${trade}有限公司` }));
@@ -67,14 +66,9 @@ async function signInMember(home = ""): Promise<Page> {
 }
 
 /** Checks a screen on a phone. For the manual, it also saves it on a desktop. */
-async function picture(page: Page, name: string): Promise<void> {
+async function inspectAndSave(page: Page, name: string, frame: Frame): Promise<void> {
   await inspect(page, name);
-  if (!pictures) return;
-  await page.setViewportSize({ width: 1200, height: 800 });
-  await page.evaluate(() => scrollTo(0, 0));
-  const ending = (await page.locator("html").getAttribute("lang")) === "zh-CN" ? "zh.png" : "png";
-  await page.screenshot({ path: join(pictures, `${name}.${ending}`), animations: "disabled" });
-  await page.setViewportSize({ width: 390, height: 844 });
+  await picture(page, name, frame);
 }
 
 describe.skipIf(!program || !chromiumPath)(
@@ -141,7 +135,7 @@ describe.skipIf(!program || !chromiumPath)(
       const li = await signInClerk("li");
       await uploadStatement(li, exported());
       await shows(li, "12,000.00");
-      await picture(li, "desk-statement");
+      await inspectAndSave(li, "desk-statement", { width: 1500, height: 690 });
       expect(await signStatement(li)).toBe(1);
       expect(await balanceOf(oids.get("buyer-0"))).toBe("0");
       const alone = `submit funds-in ${oids.get("buyer-0")} --exchange ${exchangeOid} --amount 999999.00`;
@@ -159,7 +153,7 @@ describe.skipIf(!program || !chromiumPath)(
       const wang = await signInClerk("wang");
       await openTransfers(wang, "deposits");
       await shows(wang, "12,000.00");
-      await picture(wang, "desk-second-clerk");
+      await inspectAndSave(wang, "desk-second-clerk", { showsEnd: true });
       await confirm(wang);
       for (const { home } of buyers) expect(await balanceOf(oids.get(home))).toBe("120000");
     });
@@ -202,7 +196,7 @@ describe.skipIf(!program || !chromiumPath)(
       const wang = await signInClerk("wang");
       await openPaymentRun(wang);
       await runButton(wang).waitFor();
-      await picture(wang, "desk-payment-run");
+      await inspectAndSave(wang, "desk-payment-run", { height: 465 });
       const run = await downloadPaymentRun(wang);
       expect(run.map(({ holder, account, amount }) => [holder, account, amount]).sort()).toEqual(
         payees
@@ -228,6 +222,7 @@ describe.skipIf(!program || !chromiumPath)(
         return subjects.filter(({ tasks }) => tasks.some(({ action }) => action === "pay")).length;
       };
       await uploadStatement(wang, exported());
+      await inspectAndSave(wang, "desk-paid", { width: 1500, height: 680 });
       await signStatement(wang);
       expect(await unpaid()).toBe(10);
       expect(await balanceOf(oids.get("buyer-0"))).toBe("0");
@@ -241,7 +236,7 @@ describe.skipIf(!program || !chromiumPath)(
       await passTime(`${nextMonth}-02 10:00`);
       const li = await signInClerk("li");
       expect(await reconcile(li, month, exported())).toMatch(/^(Reconciled|对账一致)$/);
-      await picture(li, "desk-month-end");
+      await inspectAndSave(li, "desk-month-end", { height: 780 });
       expect(await downloadTaxReport(li, month)).toContain(",100,10000.00,0.00,CNY");
       expect(typed).toEqual([]);
     });

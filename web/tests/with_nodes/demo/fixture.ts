@@ -1,13 +1,9 @@
-import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
 import type { Link } from "../../../src/navigation.ts";
 import { closePages, slowMachineMs, startBrowser, waitMs } from "../../browser.ts";
 import { openFromMenu } from "../../menu.ts";
 import { type Demo, startDemo } from "../demo.ts";
-
-/** A folder for the pictures of the manual. */
-export const { CIRCULA_PICTURES: pictures } = process.env;
 
 export let demo: Demo;
 export let output: string;
@@ -58,12 +54,6 @@ export async function open(address: string, locale: string, offline = false): Pr
   return page;
 }
 
-export async function picture(page: Page, name: string) {
-  const isEnglish = (await page.locator("html").getAttribute("lang"))?.startsWith("en");
-  if (!pictures || !isEnglish) return;
-  await page.evaluate(() => scrollTo(0, 0));
-  await page.screenshot({ path: join(pictures, `${name}.png`) });
-}
 /** Signs in, and goes on to a page of the menu. */
 export async function signIn(member: string, locale: string, to: Link) {
   const page = await open(demo.link(member), locale);

@@ -5,12 +5,11 @@ import { verify } from "circula";
 import { expect, test } from "vitest";
 import { barriers } from "../../browser.ts";
 import { chartTotal, downloaded, keyFigure } from "../../figures.ts";
-import { demo, open, picture, pictures, signIn } from "./fixture.ts";
+import { demo, open, signIn } from "./fixture.ts";
 
 const languages = [
   {
     locale: "en-GB",
-    overview: "overview.png",
     total: "Total income",
     matches: "Ledger data matches its proof",
     save: "Save the proof",
@@ -18,7 +17,6 @@ const languages = [
   },
   {
     locale: "zh-CN",
-    overview: "overview.zh.png",
     total: "收入合计",
     matches: "账本数据与证明一致",
     save: "保存证明",
@@ -35,7 +33,6 @@ export default function tests(): void {
     await keyFigure(page, say.total, amount);
     expect(await chartTotal(page)).toBe(BigInt(amount.replace(/[,.]/g, "")));
     expect(await barriers(page)).toEqual([]);
-    if (pictures) await page.screenshot({ path: join(pictures, say.overview) });
 
     await page.getByText(say.matches).first().click();
     const saved = (ending: string) =>
@@ -51,7 +48,6 @@ export default function tests(): void {
     await elsewhere.setInputFiles("input[type=file]", files);
     await elsewhere.getByText(say.proven).waitFor();
     expect(await barriers(elsewhere)).toEqual([]);
-    await picture(elsewhere, "verify");
   });
 
   test("a statement downloads in two clicks from the home page, with its proof or as CSV", async () => {

@@ -4,7 +4,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { barriers } from "../../browser.ts";
 
-import { demo, output, picture, services, signIn } from "./fixture.ts";
+import { demo, output, services, signIn } from "./fixture.ts";
 
 const languages = [
   {
@@ -46,7 +46,6 @@ export default function tests(): void {
         .click();
       await page.locator("section").filter({ hasText: say.away }).getByText(say.impact).waitFor();
       expect(await barriers(page)).toEqual([]);
-      await picture(page, "nodes");
     }
   });
 

@@ -9,7 +9,7 @@ import { pages as routes } from "../../../src/shell/pages.ts";
 import { barriers, waitMs } from "../../browser.ts";
 import { openEachPart } from "../../opened_figures.ts";
 import { openPage } from "../tasks.ts";
-import { demo, open, picture, signIn, watchLoading } from "./fixture.ts";
+import { demo, open, signIn, watchLoading } from "./fixture.ts";
 import { readAsCustomers } from "./jargon.ts";
 
 /** A directory for a screenshot of every page. */
@@ -105,8 +105,6 @@ export function crawl(locale: keyof typeof variants): void {
           await loaded();
           // A later role opens the pages that require a session.
           if (/Sign-in required|请先登录/.test(await page.locator("main h1").first().innerText())) continue;
-          if (type === "overview-visitor") await picture(page, "catalogue");
-          if (type === "sell") await picture(page, "sell");
           const route = readAddress(address).page || "overview";
           visited.set(type, route === "overview" ? homeOf(who) : route);
           for (const size of sizes) {

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { barriers } from "../../browser.ts";
 import { expectRows } from "../../rows.ts";
-import { demo, open, picture } from "./fixture.ts";
+import { demo, open } from "./fixture.ts";
 
 const languages = [
   {
@@ -32,7 +32,6 @@ export default function tests(): void {
     await page.getByRole("table", { name: say.holders }).waitFor();
     await page.locator(".proof-matches").waitFor();
     expect(await barriers(page)).toEqual([]);
-    await picture(page, "title");
     await page.locator(".side a[href^='#/certificate/']").first().click();
     await page.getByText(say.valid).waitFor();
     await page.locator(".proof-matches").waitFor();
