@@ -56,29 +56,30 @@ Result<UnsettledSales> unsettled_sales(Names& names, const std::string& payee, c
   if (!listed)
     return UnsettledSales{
         {}, tr("The node did not list the unsettled sales (unverified): {}\n", listed.error().detail)};
-  std::size_t open = 0, proven = 0, proofs = 0;
+  std::set<std::string> open, proven;
+  std::size_t proofs = 0;
   std::string lines;
   for (const api::UnsettledAgreement& agreement : listed->agreements()) {
-    const auto contracts = agreement.contracts();
-    open += contracts.size();
+    bool is_proven = false;
     if (policy != nullptr && ++proofs <= kCountProofsMax) {
-      CIRCULA_TRY(const bool is_proven, is_count_proven(names.client(), agreement, *policy));
-      if (is_proven) proven += contracts.size();
+      CIRCULA_TRY(is_proven, is_count_proven(names.client(), agreement, *policy));
     }
-    for (const api::OpenSale& sale : contracts) {
+    for (const api::OpenSale& sale : agreement.contracts()) {
+      open.insert(sale.contract());
+      if (is_proven) proven.insert(sale.contract());
       if (!sale.accepted()) continue;
       CIRCULA_TRY(const auto line,
                   unsettled_line(names, sale, agreement.currency(), listed->ledger_time_ms()));
       lines += line;
     }
   }
-  if (open == 0) return UnsettledSales{listed->json(), {}};
+  if (open.empty()) return UnsettledSales{listed->json(), {}};
   return UnsettledSales{
       listed->json(),
-      tr("Sales that are accepted but not settled; amounts and statuses are unverified:\n") +
+      tr("Sales of any period that are accepted but not settled; amounts and statuses are unverified:\n") +
           (lines.empty() ? "  " + term_text("none") + "\n" : lines) +
-          tr("  Open contracts of the listed agreements: {}. Confirmed by a proven count: {}.\n", open,
-             proven)};
+          tr("  Open contracts, including those not yet accepted: {}. Confirmed by a proven count: {}.\n",
+             open.size(), proven.size())};
 }
 
 }  // namespace circula::cli

@@ -64,9 +64,11 @@ Result<void> add_newest_contracts(const ledger::LogIndex& index, const SubjectKe
   return {};
 }
 
-json::object open_sale_view(const Backend& backend, const ledger::OpenSale& sale) {
+// A contract is open under every agreement of its cascade, but its share covers them all and so appears once.
+json::object open_sale_view(const Backend& backend, const ledger::OpenSale& sale,
+                            std::set<SubjectKey>& described) {
   json::object row{{"contract", display_id(backend, sale.key)}};
-  if (sale.share_minor == 0) return row;
+  if (sale.share_minor == 0 || !described.insert(sale.key).second) return row;
   const ledger::proto::ContractState& contract = sale.contract;
   const ShortId id = ledger::short_id(contract.product());
   const auto product = backend.subject(ledger::product_key(id));
@@ -95,6 +97,7 @@ Answer list_unsettled(Context& context, const Request& request) {
   held.release();
   const std::uint64_t now_ms = backend.status().ledger_time_ms;
   json::array agreements;
+  std::set<SubjectKey> described;
   for (auto& [id, contracts] : listed) {
     const SubjectKey key = ledger::counter_key(id, "@open", {}, ledger::IncomeOrigin::kPosted);
     CIRCULA_TRY(const auto counter, state(key));
@@ -104,7 +107,7 @@ Answer list_unsettled(Context& context, const Request& request) {
     CIRCULA_TRY(const auto sales, ledger::open_sales(backend.genesis(), state, now_ms, contracts, payee));
     if (sales.empty()) continue;
     json::array rows;
-    for (const ledger::OpenSale& sale : sales) rows.push_back(open_sale_view(backend, sale));
+    for (const ledger::OpenSale& sale : sales) rows.push_back(open_sale_view(backend, sale, described));
     agreements.push_back({{"agreement", ledger::object_text(ledger::ObjectKind::kAgreement, id)},
                           {"currency", sales.front().contract.currency()},
                           {"counter_version", number_text(counter->count())},

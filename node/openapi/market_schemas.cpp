@@ -82,7 +82,7 @@ Schema purchase_report_schema() {
 
 Schema open_sale_schema() {
   return object(
-      "An open contract. It has details only if it would pay the payee",
+      "An open contract. Only its first row has details, and only if it would pay the payee",
       {has("contract", text()), may_have("product", text()), may_have("seller", text()),
        may_have("exchange", text()), may_have("accepted", flag()), may_have("amount_minor", decimal()),
        may_have("share_minor", decimal()), may_have_time("since"),

@@ -3,6 +3,7 @@
 
 #include <random>
 
+#include "ledger/agreements/agreement_terms.h"
 #include "ledger/values/calendar.h"
 #include "tests/cli/lying_node.h"
 
@@ -208,6 +209,28 @@ TEST_F(SharedSales, a_report_that_contradicts_the_account_is_refused) {
   }
 }
 
+TEST_F(SharedSales, an_open_sale_that_pays_through_two_agreements_is_shown_once) {
+  ledger::RevenueAgreement terms = ledger::testing::all_to(chain.oid("provider"));
+  terms.steps.insert(
+      terms.steps.begin(),
+      ledger::RoyaltyStep{ledger::ShareBase::kGross, {{ledger::product_name(offer.product), 100'000}}});
+  auto derived = chain.product_spec("provider", offer.product, "Derived");
+  auto body = ledger::parse_canonical<ledger::proto::Product>(derived.body).value();
+  body.mutable_register_()->mutable_description()->mutable_inputs(0)->set_version(1);
+  derived.body = ledger::serialise_canonical(body);
+  offer.product = chain.made_by(derived);
+  chain.certify(offer.product, "provider");
+  offer.agreement = chain.made_by(chain.agreement_spec("provider", offer.product, terms));
+  offer.listing = chain.made_by(chain.listing_spec("provider", offer, 1'000));
+  (void)accepted();
+  ASSERT_EQ(report("unsettled", "provider").at("agreements").as_array().size(), 2U);
+
+  const std::string told = statement("provider", {}).out, line = "about 9.70 CNY of 10.00 CNY";
+  ASSERT_THAT(told, HasSubstr(line));
+  EXPECT_EQ(told.find(line), told.rfind(line)) << told;
+  EXPECT_THAT(told, HasSubstr("accepted: 1. Confirmed by a proven count: 1."));
+}
+
 TEST_F(SharedSales, a_partner_sees_every_open_contract_but_no_buyer) {
   (void)settled();
   (void)accepted();
@@ -227,7 +250,7 @@ TEST_F(SharedSales, a_partner_sees_every_open_contract_but_no_buyer) {
   const CommandRun told = statement("vendor-b", {});
   EXPECT_THAT(told.out, HasSubstr("about 3.00 CNY of 10.00 CNY"));
   EXPECT_THAT(told.out, HasSubstr("(days waiting: 12)"));
-  EXPECT_THAT(told.out, HasSubstr("agreements: 2. Confirmed by a proven count: 2."));
+  EXPECT_THAT(told.out, HasSubstr("accepted: 2. Confirmed by a proven count: 2."));
   const auto lie = [&](const std::function<void(boost::json::object&, boost::json::array&)>& change) {
     alter("/v1/reports/unsettled", [&](boost::json::object& answer) {
       boost::json::object& agreement = answer["agreements"].at(0).as_object();

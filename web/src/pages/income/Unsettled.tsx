@@ -59,8 +59,11 @@ const words = inBothLanguages(
   },
 );
 
+// A contract that pays royalties is listed under several agreements.
+const distinct = (rows: Agreement["contracts"]) => new Set(rows.map(({ contract }) => contract)).size;
+
 function countProof({ agreement, counter_version, contracts }: Agreement): Checkable {
-  const rows = new Set(contracts.map(({ contract }) => contract)).size;
+  const rows = distinct(contracts);
   return {
     href: `/v1/proofs/${keyOf("counter", agreement)}/@open`,
     shown: [counter_version, rows],
@@ -121,7 +124,7 @@ export default function Unsettled({ of: { oid } }: { of: Statement }) {
         empty={<p class="quiet">{say.none}</p>}
         pageSize={5}
       />
-      {!isChecking && <p class="quiet">{say.counted(count(open.length), count(proven.length))}</p>}
+      {!isChecking && <p class="quiet">{say.counted(count(distinct(open)), count(distinct(proven)))}</p>}
     </section>
   );
 }
