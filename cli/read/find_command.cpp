@@ -1,6 +1,10 @@
 #include "cli/read/find_command.h"
 
+#include <fmt/ranges.h>
+
 #include <boost/json.hpp>
+#include <map>
+#include <ranges>
 
 #include "cli/shell/command.h"
 #include "client/files/data_digest_file.h"
@@ -20,9 +24,30 @@ namespace {
 
 constexpr std::uint64_t kShownDefault = 20;
 
+using Restricted = std::map<std::string, std::string>;  // a word for each subject that cannot be sold
+
+// A stored status such as "listed" does not change with a freeze.
+Result<Restricted> restricted_among(NodeClient& client, const api::Found& answer) {
+  constexpr std::size_t kSubjectsPerRequest = 25;
+  std::vector<std::string> subjects;
+  for (const auto& row : answer.found()) {
+    if (row.kind() == "asset" || row.kind() == "product" || row.kind() == "listing")
+      subjects.push_back(row.subject());
+  }
+  Restricted restricted;
+  for (const auto some : subjects | std::views::chunk(kSubjectsPerRequest)) {
+    CIRCULA_TRY(
+        const auto response,
+        api::as<api::Restrictions>(client.get(fmt::format("/v1/restrictions?of={}", fmt::join(some, ",")))));
+    for (const auto& one : response.restrictions())
+      restricted[one.subject()] = one.freeze().empty() ? tr("SALES BLOCKED") : tr("FROZEN");
+  }
+  return restricted;
+}
+
 // "Bus GPS"  as-7k2m4q
 //     certified as FJ-2023-000042-C, of "River"
-std::string found_rows(Names& names, api::FoundObject row) {
+std::string found_rows(Names& names, api::FoundObject row, const Restricted& restricted) {
   const std::string kind = row.kind(), id = shown_sentence(row.id());
   if (kind == "record") return tr("record {}\n", id);
   const auto with_alias = [&](const std::string& oid) {
@@ -41,6 +66,7 @@ std::string found_rows(Names& names, api::FoundObject row) {
   const std::string status = row.status();
   std::string more =
       term_text(output_language() == Language::kChinese ? term_word_key("status", status) : status);
+  if (const auto mark = restricted.find(row.subject()); mark != restricted.end()) more += "  " + mark->second;
   if (const std::string number = row.certificate(); !number.empty())
     more += tr("  certificate {}", code_text(number));
   if (!row.name().empty()) more += "  " + with_alias(row.oid());
@@ -72,8 +98,9 @@ Result<int> find(Shell& shell, const Arguments& arguments) {
                                                           kinds + "&limit=" + std::to_string(limit))));
   CIRCULA_TRY(const auto home, shell.home());
   Names names(client, home);
+  CIRCULA_TRY(const auto restricted, shell.json() ? Restricted() : restricted_among(client, answer));
   std::string text;
-  for (const auto& row : answer.found()) text += found_rows(names, row);
+  for (const auto& row : answer.found()) text += found_rows(names, row, restricted);
   if (text.empty()) {
     text = arguments.has("file")
                ? tr("No title matches this file. Titles with salted digests cannot be found this way.\n")

@@ -71,7 +71,7 @@ Result<int> answer_from_histories(Shell& shell, NodeClient& client, const Argume
 Result<void> add_reported_restriction(Names& names, const std::string& path, HistoryAnswer& answer) {
   CIRCULA_TRY(const auto text, add_restriction(names.client(), names, path, answer.json));
   mark_unverified(answer, "restriction");
-  answer.reported += text.empty() ? tr("Nothing currently blocks a sale.\n") : text;
+  answer.reported += text.empty() ? tr("No freeze or other restriction on sales is in force.\n") : text;
   return {};
 }
 

@@ -79,6 +79,21 @@ TEST_F(Restrictions, do_not_list_a_title_as_its_own_duplicate_under_a_short_id) 
   }
 }
 
+TEST_F(Restrictions, appear_in_search_results) {
+  const ledger::test::ScratchDirectory scratch;
+  const auto found = [&](ledger::ObjectKind kind, const ledger::ShortId& id) {
+    backend.finalise();
+    return run({"find", ledger::object_text(kind, id), "--home", scratch / "home", "--url", server->origin()})
+        .out;
+  };
+  using enum ledger::ObjectKind;
+  EXPECT_TRUE(found(kListing, sale_.listing).contains("listed  \"provider\""));
+  freeze_source(false);
+  EXPECT_TRUE(found(kAsset, source_).contains("certified  FROZEN"));
+  EXPECT_TRUE(found(kProduct, sale_.product).contains("certified  certificate"));
+  EXPECT_TRUE(found(kListing, sale_.listing).contains("listed  SALES BLOCKED"));
+}
+
 TEST_F(Restrictions, follow_a_freeze_from_the_source_until_it_is_lifted) {
   EXPECT_EQ(reported(), "");
   freeze_source(false);
