@@ -298,19 +298,20 @@ struct MadeCommands {
   // The kind's own options, then those that all kinds have.
   std::span<const Option> keep(const RecordKind& kind, std::span<const Option> more) {
     std::vector<Option>& all = options.emplace_back(options_of(kind));
+    const auto reword = [&](std::string_view name, UserMessage help) {
+      const auto option = std::ranges::find(all, name, &Option::name);
+      if (option == all.end()) return;
+      option->help_message = &messages.emplace_back(std::move(help));
+      option->help = option->help_message->text();
+    };
     for (const Field& field : kind.fields) {
-      if (const auto own = std::ranges::find(all, field.name, &Option::name);
-          own != all.end() &&
-          (field.form == Form::kText || field.form == Form::kName || field.form == Form::kTexts)) {
-        own->help_message = &messages.emplace_back(help_with_limit(kind, field));
-        own->help = own->help_message->text();
-      }
-      const auto preferred = std::ranges::find(all, preferred_spelling(field), &Option::name);
-      if (preferred != all.end() && field.otherwise == kNeeded) {
-        preferred->help_message =
-            &messages.emplace_back(UserMessage("{} (this option or the next is required)", field.help));
-        preferred->help = preferred->help_message->text();
-      }
+      if (field.form == Form::kText || field.form == Form::kName || field.form == Form::kTexts)
+        reword(field.name, help_with_limit(kind, field));
+      const std::string_view preferred = preferred_spelling(field);
+      if (preferred.empty()) continue;
+      reword(field.name, UserMessage("Alternative to {}, in minor units (fen)", preferred));
+      if (field.otherwise == kNeeded)
+        reword(preferred, UserMessage("{} (this option or {} is required)", field.help, field.name));
     }
     all.insert(all.end(), std::begin(kDraftingOptions), std::end(kDraftingOptions));
     all.insert(all.end(), more.begin(), more.end());

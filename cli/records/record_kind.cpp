@@ -171,8 +171,7 @@ std::vector<Option> options_of(const RecordKind& kind) {
   for (const Field& field : kind.fields) {
     if (is_amount(field)) {
       options.push_back({preferred_spelling(field), "AMOUNT", field.help});
-      options.push_back(
-          {field.name, field.value, "Alternative to the previous option, in minor units (fen)"});
+      options.push_back({field.name, field.value, field.help});
     } else if (!field.name.empty()) {
       options.push_back(option_of(field));
     }

@@ -1,6 +1,9 @@
 // Generates the manual's references of commands, error codes and settings from the tables in the code.
-#include <fmt/core.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
+
+#include <map>
+#include <ranges>
 
 #include "cli/deploy/description.h"
 #include "cli/shell/command_index.h"
@@ -63,8 +66,9 @@ bool is_record_command(const Command& command) {
 }
 
 bool lists_option(std::span<const Option> options, const Option& wanted) {
-  return std::ranges::any_of(
-      options, [&](const Option& one) { return one.name == wanted.name && one.help == wanted.help; });
+  return std::ranges::any_of(options, [&](const Option& one) {
+    return option_label(one) == option_label(wanted) && option_help(one) == option_help(wanted);
+  });
 }
 
 // The options that all record commands starting with `word` have.
@@ -100,22 +104,60 @@ TEST(Reference, of_commands_is_current) {
   expect_reference("commands.md", text);
 }
 
+std::vector<Option> options_without(std::span<const Option> options, std::span<const Option> known) {
+  std::vector<Option> rest(std::from_range, options);
+  std::erase_if(rest, [&](const Option& option) { return lists_option(known, option); });
+  return rest;
+}
+
+std::string option_labels(std::span<const Option> options) {
+  const auto quoted = [](const Option& option) { return markdown_cell("`" + option_label(option) + "`"); };
+  return fmt::format("{}", fmt::join(options | std::views::transform(quoted), ", "));
+}
+
+// The options that at least three commands describe alike. Each label keeps only its commonest description.
+std::vector<Option> recurring_options(std::span<const Option> uses) {
+  std::map<std::string, std::pair<std::ptrdiff_t, Option>> commonest;
+  for (const Option& option : uses) {
+    const auto count = std::ranges::count_if(uses, [&](const Option& use) {
+      return lists_option({&use, 1}, option);
+    });
+    auto& best = commonest[option_label(option)];
+    if (count > best.first) best = {count, option};
+  }
+  std::vector<Option> recurring;
+  for (const auto& [count, option] : commonest | std::views::values) {
+    if (count >= 3) recurring.push_back(option);
+  }
+  return recurring;
+}
+
 TEST(Reference, of_record_commands_is_current) {
-  const std::vector<Option> shared = shared_options("submit");
-  std::string text =
+  const std::vector<Option> shared = shared_options("submit"), of_drafts = shared_options("draft");
+  auto commands = all_commands() | std::views::filter([](const Command& command) {
+                    return is_record_command(command) && first_word(command) == "submit";
+                  });
+  std::vector<Option> uses;
+  for (const Command& command : commands) uses.append_range(options_without(command.options, shared));
+  const std::vector<Option> recurring = recurring_options(uses);
+  std::string text = fmt::format(
       "# Record commands\n\n"
       "`circula submit KIND` builds a record, signs it and submits it. If other parties must also sign, use\n"
       "`circula draft KIND` with the same arguments, which writes a draft for `circula sign`.\n"
-      "[Records](records/README.md) has the rules.\n\n## Options of every submit command\n" +
-      option_table(shared) + "\n## Options of every draft command\n" + option_table(shared_options("draft"));
+      "[Records](records/README.md) has the rules.\n\n## Options of every submit command\n{}\n"
+      "## Options of every draft command\n\nA draft command takes the same options, except {}. It adds:\n{}\n"
+      "## Recurring options\n\nThe commands below list these options by name only.\n{}",
+      option_table(shared), option_labels(options_without(shared, of_drafts)),
+      option_table(options_without(of_drafts, shared)), option_table(recurring));
   std::string_view heading;
-  for (const Command& command : all_commands()) {
-    if (!is_record_command(command) || first_word(command) != "submit") continue;
+  for (const Command& command : commands) {
     if (std::exchange(heading, command.heading) != command.heading)
       text += fmt::format("\n## {}\n", heading.empty() ? "Other commands" : heading);
-    std::vector<Option> own(command.options.begin(), command.options.end());
-    std::erase_if(own, [&](const Option& option) { return lists_option(shared, option); });
-    text += command_entry(command, own);
+    const std::vector<Option> own = options_without(command.options, shared);
+    const std::vector<Option> particular = options_without(own, recurring);
+    text += command_entry(command, particular);
+    if (const auto others = options_without(own, particular); !others.empty())
+      text += fmt::format("\n[Recurring options](#recurring-options): {}.\n", option_labels(others));
   }
   expect_reference("record-commands.md", text);
 }
