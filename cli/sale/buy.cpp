@@ -411,9 +411,11 @@ class Buying {
         "to {}.",
         total, date_text(last_valid_text(dates.licence_end)),
         summary_phrase("term", boost::json::value_from(terms_.list("acts"))), run_.described({arbitrator})));
-    run_.plan(is_metered() ? budget_terms(arguments_.text("monthly"), days)
-                           : tr("Delivery is due by {}, and is accepted unless you reject it within {} days.",
-                                date_text(last_valid_text(dates.delivery_due)), days));
+    run_.plan(
+        is_metered()
+            ? budget_terms(arguments_.text("monthly"), days)
+            : tr("Delivery is due by {}. Once it is made, you have {} days to reject it, or it is accepted.",
+                 date_text(last_valid_text(dates.delivery_due)), days));
     if (!subscription.empty()) run_.plan(subscription);
     plan_judging_host(run_, listing_->exchange(), arbitrator);
     run_.plan(arguments_.has("text")

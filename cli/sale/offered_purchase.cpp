@@ -101,7 +101,7 @@ Result<std::optional<OfferedPurchase>> plan_offered_purchase(
            date_text(buy.first_month()), buy.quantity(), terms.acceptance_days()));
   } else {
     run.plan(tr("Buy {} from {} for {}, for the purpose {}.", product, seller, total, purpose));
-    run.plan(tr("Delivery is due by {}, and is accepted unless you reject it within {} days.",
+    run.plan(tr("Delivery is due by {}. Once it is made, you have {} days to reject it, or it is accepted.",
                 date_text(last_valid_text(ledger::end_of_day_after(run.now(), terms.delivery_days()))),
                 terms.acceptance_days()));
   }
