@@ -5,6 +5,7 @@
 #include "ledger/format/recovery.h"
 #include "ledger/officers.h"
 #include "ledger/proof/receipt_file.h"
+#include "ledger/proof/receipt_signatures.h"
 #include "ledger/proof/trust_policy.h"
 #include "tests/ledger/audit_sample.h"
 #include "tests/ledger/identity_records.h"
@@ -56,6 +57,33 @@ class Sm2Keys : public ::testing::Test {
   const Digest chain_id = chain.genesis().chain_id();
   const crypto::Sm2Key sm2 = crypto::Sm2Key::generate();
 };
+
+TEST_F(Sm2Keys, records_that_share_signatures_each_need_their_own_sm3_path) {
+  const std::vector<Bytes> records{joint_record("one"), joint_record("two")};
+  const EnvelopePtr envelope = seal(records, sign(records));
+  const EnvelopeSignatures signatures(chain_id, *envelope);
+  Receipt first, second;
+  signatures.add_to(first, 0);
+  signatures.add_to(second, 1);
+  ASSERT_TRUE(shares_signatures(second, first));
+  const auto verifies = [&](const boost::json::object& paths) {
+    Receipt receipt = first;
+    receipt.record = records[1];
+    const boost::json::value file = paths;
+    std::optional<Error> fault;
+    read_paths(ProofFields(file, "", fault), receipt);
+    const SignedRecord& record = envelope->records()[1];
+    RecordEntry entry;
+    entry.record_id = record.id;
+    entry.envelope_id = envelope->id();
+    entry.position = 1;
+    return check_signatures(receipt, entry, record.fields).has_value();
+  };
+  boost::json::object paths = paths_json(second);
+  EXPECT_TRUE(verifies(paths));
+  paths["sm3_path"] = paths_json(first).at("sm3_path");
+  EXPECT_FALSE(verifies(paths));
+}
 
 TEST_F(Sm2Keys, require_rules_4_and_a_proof_of_possession) {
   EXPECT_EQ(chain.read<proto::KeyState>(key_key(sm2.public_key())).value().scheme(), proto::KEY_SCHEME_SM2);
