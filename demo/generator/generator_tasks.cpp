@@ -86,8 +86,8 @@ void register_bank_account(GeneratorYearPlan& year, const GeneratedOrganisation&
                            const std::string& last_four) {
   const GeneratedOrganisation& exchange = year.member("exchange-a");
   const std::string bank = year.text({"Demo Bank", "演示银行"});
-  const std::string details =  // the holder, the bank and the number, normalised
-      year.text({"DEMO_ACCOUNT|DEMO_BANK", "演示账户|演示银行"}) + "|000000000000" + last_four;
+  // The holder, the bank and the number, in the normal form that the digest covers.
+  const std::string details = "DEMO_ACCOUNT|DEMO_BANK|000000000000" + last_four;
   const crypto::Digest salt = crypto::sha256(payee.oid + std::to_string(year.seed));
   year.documents.push_back(
       {.author = payee.oid, .name = "account.txt", .content = details, .salt = crypto::to_hex(salt.view())});

@@ -1,6 +1,8 @@
 // The sample accounts have what the jobs after a first purchase need.
+import { createHash } from "node:crypto";
 import { publicKey, toHex } from "circula";
 import { expect, test } from "vitest";
+import { detailsText, matchesAccount } from "../../../src/funds/bank_details.ts";
 import { recoverySeed } from "../../../src/identity/site/recovery_code.ts";
 import { demo, output } from "./fixture.ts";
 
@@ -17,6 +19,13 @@ export default function tests(): void {
   test.each(["provider", "buyer"])("%s has a bank account that it can use today", (member) => {
     const { fields } = json(member, "show", `payout_accounts/${oidOf(member)}@${oidOf("exchange-a")}/CNY`);
     expect(fields.accounts).toMatchObject([{ status: "confirmed" }]);
+    // Otherwise the bank is told that the details do not match the registration.
+    const number = fields.accounts[0].last_four.padStart(16, "0");
+    const text = detailsText({ holder: "Demo account", bank: "Demo Bank", number });
+    const salt = createHash("sha256")
+      .update(`${oidOf(member)}1`)
+      .digest("hex"); // the seed is 1
+    expect(matchesAccount({ text, salt }, fields.accounts[0])).toBe(true);
     expect(Number(fields.accounts[0].counts_from_s) * 1000).toBeLessThan(
       Date.parse("2023-07-31T09:00+08:00"),
     );
