@@ -74,6 +74,7 @@ function market(kind: string, role: string, holds: object[] = []) {
     "/v1/whoami": { oid: us, name: "Harbour Data", kinds: [role], reads: "own" },
     "/v1/related": list("/v1/related"),
     "/v1/titles": list("/v1/titles"),
+    "/v1/reports/licences": { active: kind === "licence" ? rowCount : 0, titles: [] },
     [`/v1/subjects/org/${other}`]: subject(`org/${other}`, { name: "Exchange", kinds: ["exchange"] }),
     [`/v1/subjects/org/${us}`]: recorded[`/v1/subjects/org/${us}`],
     [`/v1/history/org/${us}`]: recorded[`/v1/history/org/${us}?limit=1000`],
@@ -119,13 +120,11 @@ describePages("a list of 15,000 rows", (pages) => {
     expect(pageSizes).toEqual([20]);
   });
 
-  test("counts a buyer's licences in one page, and marks the count as incomplete", async () => {
+  test("takes the number of a buyer's licences from the node", async () => {
     const { pageSizes, answers } = market("licence", "buyer");
     const page = await pages.open("#/sign-in/abc", answers);
-    await page.getByText("100+", { exact: true }).waitFor();
-    expect(pageSizes.filter((size) => size === 100)).toHaveLength(1);
-    // The banner of frozen data reads on.
-    await expect.poll(() => pageSizes.filter((size) => size === 1000).length).toBeGreaterThan(1);
+    await page.getByText("15,000", { exact: true }).waitFor();
+    expect(pageSizes.filter((size) => size >= 100)).toEqual([]);
   });
 
   test("loads purchases a page at a time, with one request for their contracts", async () => {
