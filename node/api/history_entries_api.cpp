@@ -24,7 +24,7 @@ Answer locate_effects(const Backend& backend, const Request& request) {
   const auto body = ledger::parse_json(crypto::as_text(request.body));
   if (!body) return error(Code::E_REQUEST, body.error().detail, body.error().field);
   const json::value* effects = body->is_object() ? body->get_object().if_contains("effects") : nullptr;
-  const ledger::Error malformed = error(
+  ledger::Error malformed = error(
       Code::E_REQUEST,
       UserMessage("effects must list at most {} objects with a subject key and a decimal seq", kLimitMax),
       "effects");

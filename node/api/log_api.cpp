@@ -138,7 +138,7 @@ Answer list_entries(const Context& context, const Request& request) {
 
 // An entry that is final.
 ledger::Result<IndexedEntry> final_entry(const Backend& backend, std::uint64_t index, std::uint64_t size) {
-  const ledger::Error none =
+  ledger::Error none =
       error(Code::E_NOT_FOUND, UserMessage("no such entry: the final log has {} entries", size), "index");
   if (index >= size) return none;
   auto row = backend.index().entry(index);
