@@ -91,7 +91,8 @@ std::string VoterHistory::policy_text(const RequiredWitnesses& witnesses) const 
 }
 
 bool VoterHistory::ends_before(const std::string& text) const {
-  if (!text.starts_with(kRenewedAsOf)) return false;
+  const std::string chain = crypto::to_hex(genesis.chain_id().view());
+  if (!text.starts_with(kRenewedAsOf) || chain_named_by(text).value_or(chain) != chain) return false;
   const auto size = crypto::u64_from_decimal(
       std::string_view(text).substr(kRenewedAsOf.size(), text.find('\n') - kRenewedAsOf.size()));
   return size && *size > proven.log_size;

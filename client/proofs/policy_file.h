@@ -39,7 +39,8 @@ struct VoterHistory {
                                          const RequiredWitnesses& witnesses) const;
   // The file for the current voters.
   [[nodiscard]] std::string policy_text(const RequiredWitnesses& witnesses) const;
-  // Whether the policy was renewed from a longer log. The node is then behind, or tries to bring back former voters.
+  // Whether the policy was renewed from a longer log of this chain. The node is then behind, or tries to bring back
+  // former voters.
   [[nodiscard]] bool ends_before(const std::string& text) const;
   // Whether the policy is that of the current or earlier voters, unedited.
   [[nodiscard]] bool includes(const crypto::Policy& policy) const;

@@ -402,6 +402,19 @@ TEST_F(LyingNode, that_cannot_prove_its_voters_yet_is_unavailable_rather_than_un
   EXPECT_EQ(exit_of(buyer), 6);
 }
 
+TEST_F(LyingNode, is_behind_only_a_policy_of_its_own_chain) {
+  rename("buyer", 1);
+  const ledger::testing::TestChain another({.voters = 4});
+  const auto exit_with = [&](const ledger::Genesis& named) {
+    ledger::test::write_text(policy_, "# as of log size 999\n# chain " +
+                                          crypto::to_hex(named.chain_id().view()) + "\n" +
+                                          ledger::policy_file(another.genesis()));
+    return ask({"proof", "org/" + chain.oid("buyer")}).exit;
+  };
+  EXPECT_EQ(exit_with(chain.genesis()), 6);
+  EXPECT_EQ(exit_with(another.genesis()), 7) << "no retry can help";
+}
+
 TEST_F(LyingNode, that_cannot_look_is_not_taken_to_have_found_nothing) {
   rename("buyer", 1);
   alter("/v1/tasks", [](boost::json::object& answer) { answer.erase("subjects"); });
