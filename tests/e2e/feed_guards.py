@@ -86,10 +86,6 @@ def released_index():
         shutil.unpack_archive(upgrade.RULES_2_RELEASE / "cluster.tar.xz", scratch / "net")
         words = "feed", "--once", "--format", "jsonl", "--home", scratch / "net/homes/buyer"
         with upgrade.running(scratch / "net"):
-            assert "move state/ and index/ aside" in run(*words, expected=4)
-        for store in [*scratch.glob("net/[0-9]/state"), *scratch.glob("net/[0-9]/index")]:
-            shutil.rmtree(store)
-        with upgrade.running(scratch / "net"):
             assert '"kind":"contract"' in run(*words)
 
 

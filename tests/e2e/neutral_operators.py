@@ -166,6 +166,9 @@ def commands_follow_the_voters(market, founding_policy):
     market.submit("merchant", "asset", "--title", "After the changes", "--content", market.file("later"))
 
     def is_renewed():
+        # A home that has missed every change has kept no earlier policy, and a kept one is never overwritten.
+        for kept in market.net.glob("policy.txt.until-*"):
+            kept.unlink()
         (market.net / "policy.txt").write_text(founding_policy)
         market.run("buyer", "history", "@buyer")
         current = re.findall(rb"(?m)^witness .*", market.client().ask("GET", "/v1/policy").body)
