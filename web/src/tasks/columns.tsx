@@ -34,6 +34,16 @@ export function blockedReason(code: string): string {
   return missingText(code) ?? outcomes[code as Code]?.[language()] ?? code;
 }
 
+/** The code of a payout's wait says neither why nor how long. */
+export function BlockedReason({ by: blocked }: { by: Task["next"]["blocked"] }) {
+  if (!blocked) return null;
+  return (
+    <div class="quiet">
+      {blocked.code === "E_TOO_SOON" ? <Cause of={blocked} /> : blockedReason(blocked.code)}
+    </div>
+  );
+}
+
 export function TaskBadges({
   task: { next, isDisputed, frozen_by, approval, needsSignature },
 }: {
@@ -91,7 +101,7 @@ export function taskColumns(tasks: readonly Task[], nowMs: number): [Column<Task
             <RequestSummary key={task.id + at} record={record} more={task.more} />
           ))}
           {task.next.cause && <Cause of={task.next.cause} />}
-          {task.next.blocked && <div class="quiet">{blockedReason(task.next.blocked.code)}</div>}
+          <BlockedReason by={task.next.blocked} />
         </div>
       ),
     },

@@ -33,6 +33,7 @@ import { act, passTime, site } from "./site/deployment.ts";
 import { inspect, startApp } from "./site/devices.ts";
 import { exchangeOid, signInStaff, useStaffedExchange } from "./site/staff.ts";
 import { shows, signedIn } from "./site/steps.ts";
+import { openPage } from "./tasks.ts";
 
 const trades = ["物流", "保险", "航运", "地图", "能源", "零售", "咨询", "出行", "建设", "农业"];
 const buyers = trades.map((trade, at) => ({ home: `buyer-${at}`, name: `远帆${trade}有限公司` }));
@@ -190,6 +191,11 @@ describe.skipIf(!program || !chromiumPath)(
       for (const { home, amounts } of payees) {
         const page = await signInMember(home);
         for (const amount of amounts) await withdraw(page, amount);
+        if (home !== seller.home) continue;
+        for (const address of ["#/payouts", "#/tasks?view=waiting"]) {
+          await openPage(page, address);
+          await shows(page, /first payout waits until 19 |首笔出金须等到 ?\d+年\d+月19日/);
+        }
       }
 
       await passTime(`${month}-20 10:00`); // a seller's first payout waits 7 days
@@ -214,6 +220,7 @@ describe.skipIf(!program || !chromiumPath)(
       await openPaymentRun(li);
       await li.getByRole("button", { name: /^(Download a copy|下载副本)$/ }).waitFor();
       expect(await runButton(li).count()).toBe(0);
+      expect(await li.locator(`main a[href='#/import/deposits?exchange=${exchangeOid}']`).count()).toBe(1);
       const unpaid = async () => {
         const { subjects } = await command<{ subjects: { tasks: { action: string }[] }[] }>(
           "exchange",

@@ -72,7 +72,7 @@ function nextStep({ kind, line, movement }: Difference, { exchange, currency, pa
   const page = isPayout ? "payouts" : "deposits";
   const remedy = kind === "missing_in_ledger" ? page : kind;
   const unrecorded = isBank ? (
-    <a href={to("import", "deposits")}>{importStatement}</a>
+    <a href={to("import", "deposits", { exchange })}>{importStatement}</a>
   ) : isPayout ? (
     <a href={to(page)}>{reviewPayouts}</a>
   ) : (

@@ -12,10 +12,12 @@ import {
   organisationColumn,
   textColumn,
 } from "../../ledger/columns.tsx";
+import type { Next } from "../../ledger/deal/next.ts";
 import { taskAddress } from "../../ledger/deal/task_address.ts";
 import { taskName } from "../../ledger/deal/words.ts";
 import { Status, statusColumn } from "../../ledger/Status.tsx";
 import { standingOf } from "../../ledger/standing.ts";
+import { BlockedReason } from "../../tasks/columns.tsx";
 import { words } from "./words.ts";
 
 export type Payout = RelatedSubject<Shape<"PayoutState">> &
@@ -27,12 +29,12 @@ interface Props {
   readonly payouts: readonly Payout[];
   readonly more: (() => void) | undefined;
   readonly who: Who;
-  /** The reader's pending action, by payout id. */
-  readonly actions: ReadonlyMap<string, string | undefined>;
+  /** The step that the reader owes or waits for, by payout id. */
+  readonly steps: ReadonlyMap<string, Next | undefined>;
   readonly allowsLateReturn: boolean;
 }
 
-export function PayoutTable({ payouts, more, who, actions, allowsLateReturn }: Props) {
+export function PayoutTable({ payouts, more, who, steps, allowsLateReturn }: Props) {
   const say = words();
   const requested = dateColumn<Payout>(say.requested, ({ fields }) => `${fields.ordered_at_s}000`);
   const status = statusColumn<Payout>(standingOf);
@@ -41,8 +43,8 @@ export function PayoutTable({ payouts, more, who, actions, allowsLateReturn }: P
       ? [organisationColumn<Payout>(say[role], ({ fields }) => fields[role])]
       : [];
   const button = ({ id, fields }: Payout) => {
-    const action = actions.get(id);
-    if (action)
+    const { action, actors } = steps.get(id) ?? {};
+    if (action && actors?.includes(who.oid))
       return (
         <Button href={taskAddress(id, action)}>{action === "pay" ? say.confirm : taskName(action)}</Button>
       );
@@ -66,6 +68,7 @@ export function PayoutTable({ payouts, more, who, actions, allowsLateReturn }: P
         ) : (
           <Status of={standingOf(payout)} />
         ),
+        !payout.frozen_by && <BlockedReason by={steps.get(payout.id)?.blocked} />,
         payout.fields.status === "ordered" && [payout.bank, payout.fields.payee].includes(who.oid) && (
           <InRun id={payout.id} exchange={payout.fields.exchange} />
         ),

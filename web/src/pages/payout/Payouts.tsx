@@ -31,7 +31,7 @@ function Payouts({ who }: MemberPageProps) {
   const loaded = useLoaded(
     (signal) =>
       Promise.all([
-        isBank ? loadTasks({ for: who.oid, kind: "payout" }, signal) : [],
+        loadTasks({ [isBank ? "for" : "waiting"]: who.oid, kind: "payout" }, signal),
         rulesInForce(signal),
         ledgerTime(signal),
         unsignedPayouts(who.oid, signal),
@@ -77,7 +77,7 @@ function Payouts({ who }: MemberPageProps) {
             payouts={payouts}
             more={list.more}
             who={who}
-            actions={new Map(pending.map(({ id, tasks }) => [id, tasks[0]?.action]))}
+            steps={new Map(pending.map(({ id, tasks }) => [id, tasks[0]]))}
             allowsLateReturn={isBank && hasLateReturns(rules)}
           />
           {!isBank && hasPayoutRequests(rules) && <BankAccounts payee={who.oid} nowMs={nowMs} />}

@@ -3,7 +3,7 @@ import { Actors } from "../../ledger/deal/Actors.tsx";
 import { loadTasks } from "../../ledger/deal/next.ts";
 import { orderNumber } from "../../ledger/deal/order_number.ts";
 import { useLoaded } from "../../loaded.ts";
-import { actionName, blockedReason, TaskBadges, taskColumns } from "../../tasks/columns.tsx";
+import { actionName, BlockedReason, TaskBadges, taskColumns } from "../../tasks/columns.tsx";
 import { refresh } from "../../tasks/queue.ts";
 import { addressOf, detailsAddress, isDeal, oldestFirst, type Task, tasksIn } from "../../tasks/task.ts";
 import type { ToDoQueue } from "../../tasks/to_do.tsx";
@@ -30,7 +30,7 @@ export default function Awaited({ oid, queue: { awaited, nowMs } }: { oid: strin
           </a>{" "}
           <TaskBadges task={task} />
           <div class="quiet">{isDeal(task) && orderNumber(task)}</div>
-          {task.next.blocked && <div class="quiet">{blockedReason(task.next.blocked.code)}</div>}
+          <BlockedReason by={task.next.blocked} />
         </div>
       ),
     },

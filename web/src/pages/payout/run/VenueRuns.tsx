@@ -105,7 +105,11 @@ export function VenueRuns({ venue }: { venue: BankVenue }) {
         {runs.size > 0 && (
           <Banner
             tone="info"
-            actions={<Button href={to("import", "deposits")}>{say.importStatement}</Button>}
+            actions={
+              <Button href={to("import", "deposits", { exchange: venue.exchange })}>
+                {say.importStatement}
+              </Button>
+            }
           >
             {say.afterRun}
           </Banner>
