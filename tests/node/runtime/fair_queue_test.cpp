@@ -30,6 +30,7 @@ TEST(FairQueue, serves_clients_in_turn_and_rejects_from_the_longest_backlog) {
   EXPECT_EQ(queue.counters().rejected, 4U);
   released.count_down();
   finished.wait();
+  queue.stop();  // the thread sanitizer cannot see a latch's wait inside libstdc++
   EXPECT_EQ(ran, "a1b1c1a2");
 }
 
