@@ -1,7 +1,8 @@
 # A test's label starts with the part of scripts/test that runs it: quick, ci, older-rules, searches, processes,
-# integrations, folders, unattended or faults. A test without a label belongs to `processes`. Two other labels exist:
-#   sanitized  replaces the label, in a sanitizer build, of the tests in the part `sanitizers`
-#   soak       takes minutes, or judges speed: runs in scripts/soak
+# integrations, folders, unattended or faults. A test without a label belongs to `processes`. Three other labels exist:
+#   sanitized     replaces the label, in a sanitizer build, of the tests in the part `sanitizers`
+#   service_fuzz  marks the fuzz targets in the part `service-sanitizers`
+#   soak          takes minutes, or judges speed: runs in scripts/soak
 # The suffix ",unsanitized" marks a test that is too slow under a sanitizer, or incompatible with one. It is not a
 # second label, because gtest_discover_tests() can give a test only one.
 

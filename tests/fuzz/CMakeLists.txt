@@ -21,6 +21,8 @@ foreach(source ${fuzz_sources})
   set_tests_properties(${target}.brief PROPERTIES TIMEOUT 300)
   if(target MATCHES "^(table|xml|log|token|range|folder)_fuzz$")  # the part `sanitizers` does not build the readers and services
     target_link_libraries(${target} PRIVATE circula_services)
+    circula_part(service_fuzz ${target})
+    set_tests_properties(${target}.brief PROPERTIES LABELS service_fuzz)
   else()
     circula_part(sanitized ${target})
     set_tests_properties(${target}.brief PROPERTIES LABELS sanitized)

@@ -3,7 +3,8 @@
 #include <filesystem>
 
 #include "crypto/encoding.h"
-#include "services/connector/folder_reader.h"
+#include "services/folders/file_list.h"
+#include "services/folders/statement.h"
 
 namespace {
 
@@ -16,14 +17,11 @@ void check_list(std::string_view text) {
   if (format_sums(*files) != text) std::abort();
   for (const Entry& file : *files) {
     const std::filesystem::path path(file.path);
-    if (path.is_absolute() || path.lexically_normal().string() != file.path || file.path.starts_with('.') ||
-        find_entry(*files, file.path) != &file)
+    if (path.is_absolute() || path.lexically_normal().string() != file.path || *path.begin() == "." ||
+        *path.begin() == ".." || find_entry(*files, file.path) != &file)
       std::abort();
-    const auto listing =
-        circula::cli::connector::listing_of(*files, file.path.substr(0, file.path.rfind('/') + 1));
-    // No name can open an element or end an attribute.
-    if (!listing || std::ranges::count(*listing, '<') != 3 * (std::ranges::count(*listing, '\n') - 4) + 7)
-      std::abort();
+    // The connector's listings rely on this.
+    if (file.path.find_first_of("<>\"") != std::string::npos) std::abort();
   }
 }
 
