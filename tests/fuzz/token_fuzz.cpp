@@ -15,9 +15,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::size_t end = std::min(text.find('\n'), size);
   const std::string input =
       to_base64url(as_bytes(text.substr(0, end))) + "." + to_base64url(as_bytes(text.substr(end)));
-  const auto token = verify_token(input + "." + to_base64url(kKey.sign(input).view()), {});
+  auto token = verify_token(input + "." + to_base64url(kKey.sign(input).view()), {});
   if (!token) return 0;
   (void)check_usable(*token, token->scope, 1'800'000'000);
+  token->id = token->name = "";  // sign_token() writes neither
   const auto again = verify_token(sign_token(*token, {}, kKey).value(), {});
   if (!again || *again != *token || token->expires_s - token->issued_s > longest_lifetime(token->scope))
     std::abort();
